@@ -30,8 +30,8 @@ const { sessionStorage } = new JSDOM("", { url: "http://localhost" }).window;
 
 export class FormUser {
     /** @param components whether the page binds each field as `useField` does */
-    constructor(name, client, components, careful) {
-        Object.assign(this, { name, client, components, careful });
+    constructor(name, client, components) {
+        Object.assign(this, { name, client, components });
     }
 
     async open() {
@@ -45,9 +45,9 @@ export class FormUser {
         const [form] = this.window.document.forms;
         this.controls = new Map([...INPUTS, SELECT, ...LISTS].map((name) => [name, [...form.querySelectorAll(`[name="${name}"]`)]]));
         if (this.components) {
-            this.controls.forEach((controls, name) => this.#render(controls, new SingleField({ container, value, name, careful: this.careful })));
+            this.controls.forEach((controls, name) => this.#render(controls, new SingleField({ container, value, name, userOnly: false })));
         } else {
-            bindForm(form, { container, value, careful: this.careful });
+            bindForm(form, { container, value });
         }
     }
 

@@ -154,10 +154,10 @@ async function act(oracle, user, [, action, name, value]) {
     }
 }
 
-async function play(steps, components, careful = false) {
+async function play(steps, components) {
     const service = ThalwegClient.inMemory();
     const folder = mkdtempSync(join(tmpdir(), "forms-"));
-    const users = ["Ada", "Bob"].map((name, index) => new FormUser(name, service.client(name, { store: join(folder, name) }), components[index], careful));
+    const users = ["Ada", "Bob"].map((name, index) => new FormUser(name, service.client(name, { store: join(folder, name) }), components[index]));
     const oracle = new Oracle(users);
     const settle = async () => {
         for (const { container } of users.filter(({ online }) => online)) {
@@ -189,14 +189,14 @@ async function play(steps, components, careful = false) {
 }
 
 /** Plays the steps, and reports a failure with as few of them as possible. */
-async function hold(steps, components, careful) {
-    const failure = (fewer) => play(fewer, components, careful).catch((error) => error);
+async function hold(steps, components) {
+    const failure = (fewer) => play(fewer, components).catch((error) => error);
     let error = await failure(steps);
     for (let index = steps.length - 1; error && index >= 0; index--) {
         const found = await failure(steps.toSpliced(index, 1));
         [steps, error] = found ? [steps.toSpliced(index, 1), found] : [steps, error];
     }
-    assert.ok(!error, `${error?.message}; components: ${components}; careful: ${careful}; ${steps.map((step) => step.join(" ")).join("; ")}`);
+    assert.ok(!error, `${error?.message}; components: ${components}; ${steps.map((step) => step.join(" ")).join("; ")}`);
 }
 
 /* What random steps reach only rarely. A step is a user's index, an action, a field and a value. */
@@ -217,5 +217,5 @@ for (const [name, script] of Object.entries(SCRIPTS)) {
 }
 
 for (const seed of SEEDS) {
-    test(`seed ${seed}`, () => hold(stepsOf(seed), [seed % 2 === 1, seed % 4 > 1], (seed + Math.floor(seed / 4)) % 2 === 1));
+    test(`seed ${seed}`, () => hold(stepsOf(seed), [seed % 2 === 1, seed % 4 > 1]));
 }

@@ -10,7 +10,8 @@ import { formText } from "./node_modules/thalweg/elements/forms.js";
 const SOURCES = "../../integrations/spring/src/main/java/dev/thalweg/spring/internal/rows";
 const TOO_LONG = "This value is too long";
 
-const shown = (reason, lang) => formText({ reason, code: "row-invalid-value" }, new JSDOM(`<html lang="${lang}">`).window.document.documentElement);
+const shown = (reason, lang, labels) =>
+    formText({ reason, code: "row-invalid-value", ...labels }, new JSDOM(`<html lang="${lang}">`).window.document.documentElement);
 
 test("a page that has named no language keeps the link's sentences", () => {
     assert.equal(shown(TOO_LONG, "de"), TOO_LONG);
@@ -24,14 +25,20 @@ test("the option language is sent with each request for a token", async () => {
     assert.throws(() => backendTokens("http://shop.test/thalweg", { language: 7 }), /language must be a string, was 7/);
 });
 
-test("each complete sentence in the link's sources has a translation", () => {
-    const sentences = readdirSync(SOURCES).flatMap((file) => [...readFileSync(`${SOURCES}/${file}`, "utf8")
-        .matchAll(/(?:Rejected\.[A-Z_]+|Field|\.field\)),\s+"([A-Z][^"]+)"\)|(?:->|return) "([A-Z][^"]+)";/g)].map((match) => match[1] ?? match[2]));
-    assert.ok(sentences.length > 20, `only ${sentences.length} sentences were found`);
-    assert.deepEqual(sentences.filter((each) => shown(each, "de") === each), []);
+test("each key in the link's sources has a translation", () => {
+    const keys = readdirSync(SOURCES).flatMap((file) => [...readFileSync(`${SOURCES}/${file}`, "utf8").matchAll(/"((?:link|reason)[A-Z]\w+)"/g)].map(([, key]) => key));
+    assert.ok(keys.length > 10, `only ${keys.length} keys were found`);
+    // The reason of an invalid row has the application's own messages.
+    assert.deepEqual(keys.filter((key) => shown("Reworded", "de", { key, arguments: ["{{tag}}"] }) === "Reworded"), ["linkRowInvalid"]);
 });
 
-test("so have the sentences with names and values", () => {
+test("a key counts before the sentence, unless the page does not know it", () => {
+    assert.equal(shown(TOO_LONG, "de", { key: "linkInUse" }), "Dieser Wert wird bereits verwendet.");
+    assert.equal(shown("Reworded", "de", { key: "linkTemplateTag", arguments: ["{{due}}"] }), messages.de.linkTemplateTag("{{due}}"));
+    assert.deepEqual(["linkOfALaterRelease", "reasonOfALaterRelease", "constructor"].map((key) => shown("New", "de", { key })), ["New", "New", "New"]);
+});
+
+test("the sentences of earlier backends have translations", () => {
     assert.deepEqual(["lines.price cannot be changed here", "lines.total cannot be set here", "Rows of lines cannot be deleted here",
         "'1e3' is not a whole number from -9223372036854775808 to 9223372036854775807 without leading zeros",
         "+12000-01-01 is not in the years 1 to 9999", "This text cannot be edited here, because it would lose <figure>",

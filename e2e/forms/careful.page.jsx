@@ -10,7 +10,7 @@ const query = new URLSearchParams(location.search);
 const fetchToken = () => (window.refusal ? Promise.reject(window.refusal) : query.get("token"));
 const container = await new ThalwegClient({ url: query.get("url"), tokenProvider: { fetchToken } }).openExisting(id, schema);
 const order = container.initialObjects.order.viewWith(configurations.order).root;
-const options = { container, value: order, careful: true };
+const options = { container, value: order };
 
 const Named = ({ name, children }) => <div>{children({ name })}</div>;
 

@@ -1,20 +1,21 @@
 // Each event of a field's state machine, in each state.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { INITIAL, next } from "./node_modules/thalweg/forms/entry.js";
-import { BLOCKED, CHANGED, formProblem, INCOMPLETE, INVALID, INVALID_VALUE, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
+import { INITIAL, next, problemIn } from "./node_modules/thalweg/forms/entry.js";
+import { BLOCKED, CHANGED, formProblem, INCOMPLETE, INVALID, INVALID_VALUE, LATE_WRITE, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
 
 const ENTRIES = {
     stored: { kind: "stored" },
     verbatim: { kind: "stored", verbatim: true },
     editing: { kind: "editing" },
-    window: { kind: "editing", paused: "window" },
-    rights: { kind: "editing", paused: "rights" },
+    paused: { kind: "editing", paused: true },
     invalid: { kind: "held", problem: INVALID },
     unfinished: { kind: "held", problem: UNFINISHED },
     "not-saved": { kind: "held", problem: BLOCKED },
 };
-const nameOf = (entry) => entry.problem?.code ?? entry.paused ?? (entry.verbatim ? "verbatim" : entry.kind);
+const nameOf = (entry) => entry.problem?.code ?? (entry.paused ? "paused" : entry.verbatim ? "verbatim" : entry.kind);
+const LATE = { code: LATE_WRITE, reason: "late" };
+const script = (meaning) => ({ type: "script", text: "set", meaning });
 const rights = (enabled) => ({ type: "rights", enabled });
 const rejected = (problem, sent) => ({ type: "rejected", problem, sent: { text: "mine", chosen: false, seen: ["old"], ...sent } });
 const refresh = (value, { pinned = true, missing = false } = {}) => [
@@ -31,52 +32,51 @@ const TABLE = {
     typing: [["type"], "editing"],
     "going back to the shown text": [["revert"], "verbatim"],
     Escape: [["escape"], "stored"],
-    leaving: [["leave"], "= stored,showStored =,write =,write =,write = =,write ="],
-    submitting: [["submit"], "= stored,showStored =,write =,write =,write =,write =,write =,write"],
-    Enter: [["enter"], "= stored,showStored =,write =,write =,write =,write =,write =,write"],
-    "another window": [["blur"], "= = window = = = = ="],
-    "a hidden page": [["hide"], "= = =,write =,write =,write = = ="],
+    leaving: [["leave"], "= stored,showStored =,write =,write = = ="],
+    submitting: [["submit"], "= stored,showStored =,write =,write =,write = =,write"],
+    Enter: [["enter"], "= stored,showStored =,write =,write =,write =,write =,write"],
+    "another window or a hidden page": [["blur"], "= = paused = = = ="],
     "an edit": [["sent"], "="],
-    "a successful write": [[{ type: "written", verbatim: false }], "stored"],
-    "a write of a hidden page": [[{ type: "written", verbatim: true }], "verbatim"],
+    "a successful write": [["written"], "stored"],
     "a failed write": [[{ type: "written", problem: INVALID }], "invalid"],
     "a failed choice": [[{ type: "chosen", problem: INVALID }], "stored"],
     "a choice in an incomplete object": [[{ type: "chosen", problem: INCOMPLETE }], "incomplete"],
-    "a choice": [[{ type: "choose", browsing: true }], "stored,writeChoice"],
-    "a rejected text": [[rejected(INVALID)], "invalid,showText invalid,showText = = = = invalid invalid"],
-    "a rejected choice": [[rejected(INVALID, { chosen: true })], "= = = = = = invalid invalid"],
+    "a choice": [["choose"], "stored,writeChoice"],
+    "a rejected text": [[rejected(INVALID)], "invalid,showText invalid,showText = = invalid = invalid"],
+    "a rejected choice": [[rejected(INVALID, { chosen: true })], "= = = = invalid = invalid"],
     "a choice in an invalid row": [["escape", rejected(OTHER_INVALID, { chosen: true })], "row-invalid,showText"],
     "Enter in an invalid row": [["escape", rejected(OTHER_INVALID), "enter"], "editing,write"],
+    "a late write": [[rejected(LATE)], "editing,showText,finish editing,showText,finish = = = = ="],
     "a held text of the previous binding": [[{ type: "restore", problem: INVALID, seen: [] }], "invalid"],
     "a text of the previous binding": [[{ type: "restore", seen: [] }], "editing"],
-    "another rejection": [[{ type: "notice", problem: INVALID }], "= = = = = = invalid invalid"],
+    "a question of the previous page": [[{ type: "restore", problem: CHANGED, seen: ["old"] }, refresh("old")], "changed"],
+    "another rejection": [[{ type: "notice", problem: INVALID }], "= = = = invalid = invalid"],
     "an outdated rejection": [[{ type: "notice" }], "="],
-    "a lock": [[rights(false)], "= = rights rights = = = ="],
-    "an unlock": [[rights(false), rights(true)], "= stored rights,refocus rights,refocus =,refocus = = rights,refocus"],
-    "the same value": [[refresh("old")], "=,showStored = = = = = = ="],
-    "a new value": [[refresh("new")], "=,showStored stored,showStored = unfinished unfinished = = ="],
-    "an emptied field": [[refresh(""), "leave"], "= stored =,write unfinished unfinished = = ="],
+    "a lock": [[rights(false)], "= = paused = = = ="],
+    "an unlock": [[rights(false), rights(true)], "= stored paused,refocus =,refocus = = paused,refocus"],
+    "the same value": [[refresh("old")], "=,showStored = = = = = ="],
+    "a new value": [[refresh("new")], "=,showStored stored,showStored = = = = ="],
     "a new value while the user is elsewhere": [[refresh("new", { pinned: false })],
-        "=,showStored stored,showStored = unfinished unfinished stored,giveBack,showStored = stored,giveBack,showStored"],
-    "an equal value": [[refresh("mine")], "=,showStored stored,showStored = = = stored,showStored stored,showStored stored,showStored"],
-    "submitting after a new value": [[refresh("new"), "submit"], "= stored =,write unfinished unfinished = = ="],
-    "Enter after a new value": [[refresh("new"), "enter"], "= stored =,write unfinished,write unfinished,write =,write =,write =,write"],
+        "=,showStored stored,showStored = = stored,giveBack,showStored = stored,giveBack,showStored"],
+    "an equal value": [[refresh("mine")], "=,showStored stored,showStored = = stored,showStored stored,showStored stored,showStored"],
+    "submitting after a new value": [[refresh("new"), "submit"], "= stored =,write =,write = = ="],
+    "the value of a script": [[script("value")], "unfinished"],
+    "the formatting of a script": [[script("forSave")], "="],
+    "a lost option": [[{ type: "optionLost", text: "" }], "unfinished"],
 };
 
 const doubt = { problem: formProblem("ambiguous", "formMeanings", "2.000", "2", "2000"), readings: [{ text: "2.000" }, { text: "2000" }] };
 const finish = (type, findings) => ({ type, replaces: true, ...findings });
 const REFUSED = { code: INVALID_VALUE, reason: "The end is before the start" };
-const CAREFUL_ENTRIES = {
+const QUESTION_ENTRIES = {
     editing: ENTRIES.editing,
-    window: ENTRIES.window,
+    paused: ENTRIES.paused,
     invalid: ENTRIES.invalid,
     unfinished: ENTRIES.unfinished,
     ambiguous: { kind: "held", problem: doubt.problem },
     changed: { kind: "held", problem: CHANGED },
 };
-const CAREFUL_TABLE = {
-    "a hidden page": [["hide"], "window = = = = ="],
-    "Escape after a hidden page": [["hide", "escape"], "stored"],
+const QUESTION_TABLE = {
     leaving: [[finish("leave")], "=,write =,write = = = ="],
     submitting: [[finish("submit")], "=,write =,write =,write = = ="],
     Enter: [[finish("enter")], "=,write"],
@@ -113,7 +113,7 @@ const GROUPED_ENTRIES = {
     editing: ENTRIES.editing,
     invalid: ENTRIES.invalid,
     unfinished: ENTRIES.unfinished,
-    changed: CAREFUL_ENTRIES.changed,
+    changed: QUESTION_ENTRIES.changed,
     "row-invalid-value": { kind: "held", problem: REFUSED },
 };
 const GROUPED_TABLE = {
@@ -126,10 +126,12 @@ const GROUPED_TABLE = {
     Enter: [[finish("enter")], "= =,write =,write =,write =,write editing,write"],
     Save: [[finish("save")], "=,write =,write =,write =,write = editing,write"],
     "Save with a doubtful text": [[finish("save", { doubt })], "=,write ambiguous =,showText,write ambiguous = editing,showText,write"],
-    "another window": [["blur"], "= window = = = ="],
-    "a hidden page": [["hide"], "= window = = = ="],
-    "a lock": [[rights(false)], "= rights = = = ="],
-    "an unlock": [[rights(false), rights(true)], "= rights,refocus = = = ="],
+    "another window or a hidden page": [["blur"], "= paused = = = ="],
+    "a lock": [[rights(false)], "= paused = = = ="],
+    "the value of a script": [[script("value")], "editing"],
+    "a late Save": [["escape", refresh("new"), rejected(LATE)], "changed,showText"],
+    "a Save that is late for another field": [["escape", rejected(LATE)], "staged,showText"],
+    "an unlock": [[rights(false), rights(true)], "= paused,refocus = = = ="],
     "a new value": [[refresh("new")], "changed = = = = ="],
     "an equal value": [[refresh("mine")], `stored,showStored =${" stored,showStored".repeat(4)}`],
     "Save after a new value": [[refresh("new"), finish("save")], "changed"],
@@ -142,8 +144,8 @@ const GROUPED_TABLE = {
 
 for (const [prefix, options, table, entries] of [
     ["", {}, TABLE, ENTRIES],
-    ["careful: ", { careful: true }, CAREFUL_TABLE, CAREFUL_ENTRIES],
-    ["with Save: ", { careful: true, grouped: true }, GROUPED_TABLE, GROUPED_ENTRIES],
+    ["questions: ", {}, QUESTION_TABLE, QUESTION_ENTRIES],
+    ["with Save: ", { grouped: true }, GROUPED_TABLE, GROUPED_ENTRIES],
 ]) {
     for (const [name, [events, row]] of Object.entries(table)) {
         test(prefix + name, () => Object.entries(entries).forEach(([from, entry], index) => {
@@ -158,4 +160,24 @@ test("a value waits again when another user undoes the creation of its object", 
     assert.equal(created.entry.kind, "stored");
     const [undone, effects] = next(created, refresh(undefined, { missing: true })[0]);
     assert.deepEqual([undone.entry.problem, effects.at(-1)], [INCOMPLETE, { type: "showText", text: "mine" }]);
+});
+
+test("a field is marked only while it has the value that makes its row invalid", () => {
+    const marked = [{ type: "violation", problem: INVALID }];
+    const problemAfter = (...events) => problemIn(play({ ...INITIAL, stored: "old", seen: ["old"] }, [...marked, ...events])[0]);
+    assert.deepEqual([[], ["type"], ["type", "escape"], [refresh("new")], [refresh("new"), refresh("old")]].map((events) => problemAfter(...events)),
+        [INVALID, undefined, INVALID, undefined, INVALID]);
+});
+
+test("only a select that has lost its option may be emptied by a script", () => {
+    const optionAfter = (...events) => play(INITIAL, events)[0].option;
+    const [lost, reported] = [{ type: "optionLost", text: "" }, { type: "picked", reportsLoss: true }];
+    assert.deepEqual([optionAfter(lost, reported), optionAfter(reported), optionAfter(lost, "picked"), optionAfter(lost, "escape", reported)],
+        ["emptied", undefined, undefined, undefined]);
+});
+
+test("waiting ticks follow the ticks and unticks of others", () => {
+    const waiting = { ...INITIAL, entry: { kind: "held", problem: OTHER_INVALID }, stored: ["a", "b"], seen: [["a", "b"]] };
+    const [, effects] = next(waiting, { type: "read", value: ["a", "c"], missing: false, isList: true, text: "b\nd" });
+    assert.deepEqual(effects, [{ type: "showText", text: "c\nd" }]);
 });

@@ -15,7 +15,7 @@ import { configurations, schema } from "./target/schema.ts";
 
 const container = await client.openExisting(id, schema);
 const order = container.initialObjects.order.viewWith(configurations.order).root;
-const optionsOf = (value, name) => ({ container, value, name, careful: true });
+const optionsOf = (value, name) => ({ container, value, name });
 const remove = (line) => order.lines.removeAt(order.lines.indexOf(line));
 const main = document.querySelector("main");
 

@@ -7,12 +7,12 @@ import { StrictMode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { useField, useForm, useStatus, useValue } from "thalweg/react";
-import { careful, hasSave, move, newRow, SAVE_BUTTONS, start, statusText } from "./random.js";
+import { hasSave, move, newRow, SAVE_BUTTONS, start, statusText } from "./random.js";
 
 const BUTTONS = { __html: SAVE_BUTTONS };
 
 function Text(options) {
-    const field = useField({ ...options, careful });
+    const field = useField(options);
     return <TextField size="small" slotProps={{ htmlInput: { "data-field": options.name } }} value={field.text} onFocus={field.onFocus}
         onChange={(event) => field.setValue(event.target.value)} error={!!field.error} helperText={field.error} disabled={field.disabled} />;
 }

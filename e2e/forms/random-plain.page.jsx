@@ -1,7 +1,7 @@
 // The form of FormsRandomIT, without a framework.
 import { bindForm } from "thalweg/forms";
 import { statusStore } from "thalweg/stores";
-import { careful, newRow, SAVE_BUTTONS, start, statusText } from "./random.js";
+import { newRow, SAVE_BUTTONS, start, statusText } from "./random.js";
 
 document.querySelector("main").innerHTML = `
     <p id="status"></p>
@@ -26,6 +26,6 @@ await start((container, order) => {
     ends.forEach((end) => end());
     const status = statusStore(container);
     const show = () => (document.getElementById("status").textContent = statusText(status.get(), container));
-    ends = [bindForm(document.forms[0], { value: order, container, careful, newRow }), status.subscribe(show)];
+    ends = [bindForm(document.forms[0], { value: order, container, newRow }), status.subscribe(show)];
     show();
 });

@@ -1,18 +1,18 @@
 // The form of FormsRandomIT in Vue. Texts are in a component with v-model, and numbers in ordinary controls.
 import { useField, useForm, useStatus, useValue } from "thalweg/vue";
 import { createApp, shallowRef, useTemplateRef } from "vue/dist/vue.esm-bundler.js";
-import { careful, move, newRow, SAVE_BUTTONS, start, statusText } from "./random.js";
+import { move, newRow, SAVE_BUTTONS, start, statusText } from "./random.js";
 
 const TextField = {
     props: ["container", "value", "name"],
-    setup: (props) => ({ field: useField(() => ({ ...props, careful })) }),
+    setup: (props) => ({ field: useField(() => ({ ...props })) }),
     template: `<input v-model="field.text" :data-field="name" :aria-invalid="!!field.error" :disabled="field.disabled" @focus="field.onFocus">`,
 };
 
 const Row = {
     components: { TextField },
     props: ["container", "line"],
-    setup: (props) => useForm(useTemplateRef("row"), () => ({ container: props.container, value: props.line, careful })),
+    setup: (props) => useForm(useTemplateRef("row"), () => ({ container: props.container, value: props.line })),
     template: `<li ref="row">
         <output>{{ line.id }}</output>
         <TextField :container="container" :value="line" name="article" /> <input name="count" data-field="count"> <slot />
@@ -23,7 +23,7 @@ const shown = shallowRef();
 const app = createApp({
     components: { Row, TextField },
     setup() {
-        const options = () => ({ container: shown.value.container, value: shown.value.order, careful });
+        const options = () => ({ container: shown.value.container, value: shown.value.order });
         useForm(useTemplateRef("form"), options);
         return {
             shown, move, newRow, statusText,

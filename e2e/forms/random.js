@@ -3,7 +3,6 @@ import { bindInput } from "thalweg/forms";
 import { client, id } from "./client.ts";
 import { configurations, schema } from "./target/random-schema.ts";
 
-export const careful = new URLSearchParams(location.search).has("careful");
 /** Whether the fields above the list are in a fieldset with these buttons. */
 export const hasSave = new URLSearchParams(location.search).has("save");
 export const SAVE_BUTTONS = hasSave ? `<button type="button" data-thalweg-save="fieldset" data-action="apply">Save</button>

@@ -1,4 +1,4 @@
-// The page of the tests that extend SavingForms. `show` binds their HTML as a careful form, and outlasts a reload.
+// The page of the tests that extend SavingForms. `show` binds their HTML as a form, and outlasts a reload.
 import Checkbox from "@mui/material/Checkbox";
 import MenuItem from "@mui/material/MenuItem";
 import Select from "@mui/material/Select";
@@ -14,7 +14,7 @@ import { configurations, schema } from "./target/schema.ts";
 
 const container = await client.openExisting(id, schema, { store: sessionStorage.getItem("store") ?? undefined });
 const order = container.initialObjects.order.viewWith(configurations.order).root;
-const options = { container, value: order, careful: true };
+const options = { container, value: order };
 const main = document.querySelector("main");
 
 /* The choices pass neither `onFocus` nor `controlRef`. */

@@ -23,7 +23,7 @@ import { configurations, schema } from "./target/schema.ts";
 const MAX = 100;
 const container = await client.openExisting(id, schema);
 const order = container.initialObjects.order.viewWith(configurations.order).root;
-const options = { container, value: order, careful: true, userOnly: true };
+const options = { container, value: order };
 const count = { ...options, value: order.lines[0], name: "count" };
 const main = document.querySelector("main");
 

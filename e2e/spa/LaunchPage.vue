@@ -5,7 +5,7 @@ import { ref, shallowRef } from "vue";
 defineProps(["id"]);
 // These bindings outlast the dialog.
 const row = shallowRef();
-const [launch, name] = ["launch", "name"].map((each) => useField(() => row.value && { ...row.value, name: each, careful: true, userOnly: true }));
+const [launch, name] = ["launch", "name"].map((each) => useField(() => row.value && { ...row.value, name: each }));
 const open = ref(true);
 </script>
 

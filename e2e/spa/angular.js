@@ -17,7 +17,7 @@ class ProductPage {
 
     open({ target: { container, value } }) {
         this.opened.set(value.name);
-        this.field.set({ container, value, name: "name", careful: true, userOnly: true });
+        this.field.set({ container, value, name: "name" });
     }
 }
 

@@ -22,7 +22,7 @@ function accessorOf(element: HTMLInputElement | HTMLTextAreaElement): ControlVal
 
 /**
  * Binds one field of a tree node or a map to a text input, or to a component with a `ControlValueAccessor`, such as those of Angular
- * Material: `<mat-select [thalwegField]="{ container, value: order, name: 'priority', userOnly: true }" #priority="thalwegField">`.
+ * Material: `<mat-select [thalwegField]="{ container, value: order, name: 'priority' }" #priority="thalwegField">`.
  * It takes the place of `ngModel` or `formControl`. Give the control no `name`. While there are no options, it is empty and disabled.
  */
 export class ThalwegField extends NgControl implements OnInit {
@@ -75,7 +75,7 @@ export class ThalwegField extends NgControl implements OnInit {
 
     viewToModelUpdate(value: unknown): void {
         // A component that got the stored value again would report its own again, without end.
-        if (!this.#field()?.ignoresValues) {
+        if (!this.#field()?.ignores(value)) {
             this.#shown.set({ value });
             this.#field()?.setValue(value);
         }

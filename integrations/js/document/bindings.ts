@@ -114,7 +114,7 @@ export class Bindings {
         };
         // Texts come first, so that their forms leave them alone.
         texts.forEach((each) => bind(each, ({ bindInput }) => bindInput(each, { container, text: this.#text(each.name) })));
-        forms.forEach((each) => bind(each, ({ bindForm }) => bindForm(each, { container, value, careful: true, comments })));
+        forms.forEach((each) => bind(each, ({ bindForm }) => bindForm(each, { container, value, comments, irreversible: link.irreversible })));
     }
 
     #give(element: Element, properties: object): void {

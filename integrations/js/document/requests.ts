@@ -16,6 +16,8 @@ export interface RowLink {
     readonly html: readonly string[];
     /** All linked parts with their formats, for tokens. */
     readonly parts: string;
+    /** The lists whose rows have more than the form shows. Earlier backends lack it. */
+    readonly irreversible?: readonly string[];
     readonly comments: boolean;
     /** Whether it needs `thalweg/full`. */
     readonly full: boolean;

@@ -5,11 +5,12 @@ import { displaysOf, markShown, type Outcome } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import type { Container, RejectedEdit, UnsentEdit } from "../thalweg.js";
 import type { Field } from "./field.js";
+import { mentions } from "./operations.js";
+import { originOf } from "./origin.js";
 import type { Page } from "./page.js";
 import { afterPress, isPressed } from "./press.js";
-import { problemOf } from "./problems.js";
+import { INVALID_ROW, LATE_WRITE, problemOf } from "./problems.js";
 import { endsWithName, route, type Action, type Candidate, type Facts } from "./rejections.js";
-import { mentions } from "./sent.js";
 import { isDraft } from "./unsaved.js";
 
 export class Decisions {
@@ -27,6 +28,8 @@ export class Decisions {
         return all(
             // A rejection can be reported in the same turn.
             container.on("saved", () => void setTimeout(() => container.dirty || this.#settle())),
+            // A listener of this event must not edit.
+            container.on("changed", () => queueMicrotask(() => this.page.invalidRow.check())),
             onFailedEdit(container, (rejected) => this.#reject(rejected)),
         );
     }
@@ -34,6 +37,7 @@ export class Decisions {
     /** Call it for each edit of the user, after which earlier rejections are outdated. */
     wrote(field: Field | undefined): void {
         this.#writes++;
+        this.page.invalidRow.wrote();
         this.#rejected.forEach((each) => each !== field && this.#rejected.delete(each) && each.clearRejection());
     }
 
@@ -49,6 +53,7 @@ export class Decisions {
         repetition.settle(repeated);
         repetition.fields.forEach((field) => this.#rejected.add(field));
         saves.forEach(({ group }) => group.settle());
+        this.page.invalidRow.check();
     }
 
     #reject(rejected: RejectedEdit): void {
@@ -58,23 +63,28 @@ export class Decisions {
             this.isRejectionUnseen = true;
             afterPress(() => setTimeout(() => (this.isRejectionUnseen = false)));
         }
+        if (rejected.code === LATE_WRITE) {
+            this.page.lateWrites.note(facts.candidates.flatMap(({ edits = [], left }) => (left ? [] : edits)));
+        }
         actions.forEach((action) => this.#perform(action, rejected, facts, outcome));
         this.page.outcomes.tell(outcome);
     }
 
     #factsOf(rejected: RejectedEdit): Facts {
-        const { pending, newRows } = this.page;
+        const { pending, invalidRow } = this.page;
         const fields = new Set([...pending.all("field").map(({ field }) => field), ...this.fields]);
         const candidates = Array.from(fields, (field) => this.#candidateOf(field, rejected));
         const reverted = candidates.filter((each) => each.reverted).map(({ field }) => field);
         const isClicked = ({ operation }: UnsentEdit) =>
             pending.all("button").some(({ name, value }) => mentions(operation, name.split(".").at(-1)) && mentions(operation, value));
+        const problem = problemOf(rejected);
+        const row = pending.all("row").find((each) => each.isRejectedBy(rejected));
         return {
-            problem: problemOf(rejected),
+            // Only the merge of a draft sends its edits again.
+            problem: problem.code === INVALID_ROW && !isDraft(this.container) ? invalidRow.reject(rejected, problem) : problem,
             path: rejected.field,
-            edits: rejected.edits.length,
-            entered: rejected.edits.filter((edit) => !isClicked(edit)).length,
-            newRow: [...newRows].find((row) => row.canRefill(rejected)),
+            entered: rejected.edits.filter((edit) => !isClicked(edit)),
+            row: row?.isCorrected || row?.entered && row.list.newRow?.isEmpty ? row : undefined,
             saves: pending.all("save").filter(({ group }) => group.isTakenBack(reverted)),
             candidates,
         };
@@ -90,8 +100,9 @@ export class Decisions {
         const isAtPath = (isString || endsWithName(rejected.field, name)) && field.paths().includes(rejected.field!);
         return {
             field, name, isString, group,
-            node: source.value,
-            hasProblem: field.problem !== undefined,
+            get label() {
+                return originOf(field.controls).label ?? name;
+            },
             hasPath: isAtPath && (draft || !lists.hasShifted(source.value)),
             left: group?.isLeft === true,
             ...edit?.factsOf(rejected),
@@ -112,20 +123,26 @@ export class Decisions {
                 return page.pending.set(action.field, undefined);
             case "forgetEarlier":
                 return page.pending.editOf(action.field).forgetCorrected(rejected);
+            case "addAgain":
+                page.pending.set(action.row.form.source.value, undefined);
+                return action.row.list.addAgain(action.row);
             case "refill":
-                return action.row.refill(rejected, problem);
+                page.pending.set(action.row.form.source.value, undefined);
+                return action.row.list.newRow!.refill(action.row.entered!, rejected, problem);
             case "endSave":
                 return action.group.takeBack();
             case "explain":
                 return action.group.explain(problem);
             case "hide": {
-                const [typed, writes] = [action.fields.filter((field) => field.typed), this.#writes];
-                const isObsolete = () => outcome === "corrected" || entered === 0 || this.#writes > writes;
-                const settled = typed.length > 0 ? () => !typed.some((field) => field.typed) : isObsolete;
+                const unsaved = () => action.fields.some((field) => field.typed || field.waitsForRow);
+                const writes = this.#writes;
+                const isObsolete = () => outcome === "corrected" || entered.length === 0 || this.#writes > writes;
+                // The device keeps an open question itself.
+                const settled = problem.code === LATE_WRITE ? () => true : unsaved() ? () => !unsaved() : isObsolete;
                 return markShown(container, rejected, { withWork: action.withWork, settled });
             }
             case "report":
-                return displaysOf(container).hasStatus ? undefined : page.report(action.problem);
+                return displaysOf(container).hasStatus ? undefined : page.report(problemOf(rejected));
         }
     }
 }

@@ -1,3 +1,4 @@
+import type { Cause } from "../stores/typed.js";
 import { actionCount, DIALOG } from "./dismissal.js";
 import { currentEvent } from "./focus.js";
 import type { Group } from "./group.js";
@@ -67,7 +68,7 @@ export abstract class FieldBase {
         return this.anchor ?? this.controls[0];
     }
 
-    /** The group whose button writes the value. A typed value stays in it without its control, or the end of the binding would write it. */
+    /** The group whose button writes the value. A typed value stays in it without its control. */
     get group(): Group | undefined {
         const { groups } = this.scope.page;
         const control = this.place;
@@ -95,10 +96,6 @@ export abstract class FieldBase {
     /** Call it during a choice. A component need not report its control, and may show its options elsewhere in the page. */
     protected locate(): void {
         this.#groupOfChoice = this.place ? undefined : this.scope.page.groups.ofEvent(currentEvent());
-    }
-
-    get careful(): boolean {
-        return this.scope.careful || this.group !== undefined;
     }
 
     /** Returns the control that gets the focus which another binding of the field had. */
@@ -146,8 +143,8 @@ export abstract class FieldBase {
         return keptOf(this.name, text, this.controls);
     }
 
-    protected giveBack(text: string): void {
-        this.scope.page.unsaved.giveBack(this.detached(text));
+    protected giveBack(text: string, cause?: Cause): void {
+        this.scope.page.unsaved.giveBack({ ...this.detached(text), cause });
     }
 
     /** Returns a text that differs if the value has changed, or if the key now belongs to another row. */

@@ -2,8 +2,9 @@
 // immediately. The storage of a tab, and a store on an insecure origin, get them when the page is hidden or ends.
 
 import { randomId } from "../internal/hash.js";
-import { isMultiTenant, storagePrefixOf, tenantOf } from "../internal/hooks.js";
+import { isMultiTenant, storagePrefixOf, tenantOf, workHooksOf } from "../internal/hooks.js";
 import { isObject } from "../internal/json.js";
+import type { Cause } from "../stores/typed.js";
 import { CLEARED } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 
@@ -24,18 +25,25 @@ export interface Kept {
     readonly key?: string | undefined;
     /** That of its field. The value returns to the control only if this is still the same. */
     readonly context?: string | undefined;
+    /** Whether the user must choose between it and the stored value, which they had not seen. */
+    readonly competes?: boolean | undefined;
+    /** Why it is returned. It is not stored. */
+    readonly cause?: Cause | undefined;
     /** For a value from a dialog, the count of the user's actions when its binding ended. It is not stored. */
     readonly unboundAt?: number | undefined;
 }
 
-const isKept = (value: unknown): value is Kept => isObject(value) && typeof value.name === "string" && typeof value.text === "string";
+const isKept = (value: unknown): value is Kept & { readonly owner?: unknown } =>
+    isObject(value) && typeof value.name === "string" && typeof value.text === "string";
 
 const ifString = (value: unknown) => (typeof value === "string" ? value : undefined);
 
-function parse(record: string | null): Kept[] {
+function parse(record: string | null): (Kept & { readonly owner?: object | undefined })[] {
     try {
         return [JSON.parse(record ?? "[]") as unknown].flat().filter(isKept)
-            .map(({ name, text, words, label, key, context }) => ({ name, text, words: ifString(words), label: ifString(label), key, context }));
+            .map(({ name, text, words, label, key, context, competes, owner }) => ({
+                name, text, words: ifString(words), label: ifString(label), key, context, competes: competes === true, owner: isObject(owner) ? owner : undefined,
+            }));
     } catch {
         return [];
     }
@@ -51,7 +59,7 @@ export class KeptValues {
     #prefix: string | undefined;
     #userId: string | undefined;
     #written = false;
-    /* Whether the store was cleared, or another container has taken the record of this closed one. */
+    /* Whether a logout has cleared the storage, or another container has taken the record. */
     #ended = false;
     #release: (() => void) | undefined;
 
@@ -96,12 +104,15 @@ export class KeptValues {
 
     /** Replaces the record, and returns whether that has succeeded. */
     write(values: readonly Kept[]): boolean {
-        this.#ended ||= this.#written && this.container.connectionState === "closed" && !this.exists();
+        this.#ended ||= this.#written && !this.exists();
         return values.length === 0 && !this.#written || !this.#ended && (this.#use((storage, prefix) => {
             if (values.length === 0) {
                 storage.removeItem(prefix + this.#id);
             } else {
-                storage.setItem(prefix + this.#id, JSON.stringify(values, ["name", "text", "label", "key", "context"]));
+                // The keys of a tab's storage name the user already.
+                const owner = hasStore(this.container) ? workHooksOf(this.container)?.owner?.() : undefined;
+                storage.setItem(prefix + this.#id, JSON.stringify(values.map(({ name, text, words, label, key, context, competes }) =>
+                    ({ name, text, words, label, key, context, competes: competes || undefined, owner }))));
             }
             this.#written = values.length > 0;
             return true;
@@ -113,16 +124,20 @@ export class KeptValues {
         return this.#use((storage, prefix) => storage.getItem(prefix + this.#id) !== null) ?? false;
     }
 
-    /** The locks by which the pages of a store know of each other. Insecure origins have none. */
+    /** The locks by which pages know of each other. A duplicated tab has a copy of the records of a live one. Insecure origins have none. */
     get locks(): LockManager | undefined {
-        return hasStore(this.container) ? globalThis.document?.defaultView?.navigator.locks : undefined;
+        return globalThis.document?.defaultView?.navigator.locks;
     }
 
     /** Sets whether a page shows the values, so that others leave the record alone. */
     setShown(shown: boolean): void {
         if (shown && !this.#release) {
-            const released = new Promise<void>((resolve) => (this.#release = resolve));
-            this.#use((_, prefix) => this.locks?.request(prefix + this.#id, () => released).catch(() => {}));
+            // While this page was in the browser's cache, the next one may have taken its record.
+            this.#written &&= this.exists();
+            this.#use((_, prefix) => {
+                const released = new Promise<void>((resolve) => (this.#release = resolve));
+                this.locks?.request(prefix + this.#id, () => released).catch(() => {});
+            });
         } else if (!shown) {
             this.#release?.();
             this.#release = undefined;
@@ -130,7 +145,8 @@ export class KeptValues {
     }
 
     /**
-     * Removes the records that no page shows, and passes on their values. Returns false while the user is not known.
+     * Removes the user's records that no page shows, also those in subfolders of a folder, and passes on their values. Returns false
+     * while the user is not known.
      *
      * @param inUse returns the records of this page that must stay, or undefined if it no longer wants any
      */
@@ -139,8 +155,11 @@ export class KeptValues {
             // Earlier releases did not record the tenant in the storage of a tab, so their values may belong to another one.
             const earlier = tabPrefix(this.#user(), this.container.id);
             const isOther = (key: string) => key.startsWith(earlier) && !isMultiTenant() && this.folder === ""
-                || key.startsWith(prefix) && !key.includes("/", prefix.length) && key !== prefix + this.#id;
-            for (const key of Object.keys(storage).filter(isOther)) {
+                || key.startsWith(prefix) && (this.folder !== "" || !key.includes("/", prefix.length)) && key !== prefix + this.#id;
+            const hooks = workHooksOf(this.container);
+            const others = Object.keys(storage).filter(isOther);
+            const own = others.filter((key) => parse(storage.getItem(key)).every(({ owner }) => !owner || hooks?.owns?.(owner) !== false));
+            for (const key of own) {
                 const take = () => {
                     if (inUse()?.every((each) => !each || key !== prefix + each.#id)) {
                         const values = parse(storage.getItem(key));
@@ -160,7 +179,7 @@ export class KeptValues {
                     take();
                 }
             }
-            return true;
+            return own.length === others.length || hooks?.owner?.() !== undefined;
         }) ?? false;
     }
 }

@@ -128,6 +128,11 @@ export class Lists {
         return lineageOf(node).some((row) => this.#shifted.has(row));
     }
 
+    /** Returns whether a node may have had another path in a pending edit. */
+    mayHaveMoved(node: unknown): boolean {
+        return lineageOf(node).some((each) => this.#lengths.has(each));
+    }
+
     /** Call it when the service has decided on all edits. */
     settle(): void {
         this.#shifted.clear();

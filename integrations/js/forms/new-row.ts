@@ -5,6 +5,7 @@ import { isObject } from "../internal/json.js";
 import { markShown } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import type { RejectedEdit } from "../thalweg.js";
+import type { AddedRow } from "./added-row.js";
 import { isBound } from "./controls.js";
 import type { Doubt } from "./entry.js";
 import type { Form } from "./form.js";
@@ -13,13 +14,12 @@ import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "./m
 import type { Answer, Problem } from "./options.js";
 import { keptOf } from "./origin.js";
 import { afterPress } from "./press.js";
-import { REQUIRED, withoutEnter } from "./problems.js";
+import { INVALID_ROW, REQUIRED, withoutEnter } from "./problems.js";
 import { answersTo, doubtOf } from "./questions.js";
 import { endsWithName } from "./rejections.js";
 import { asRendered, noteDefault, reset } from "./rendered.js";
-import { mentions } from "./sent.js";
 import { rowContent, rowSlot, type Slot } from "./sources.js";
-import { chosenIn, isChoice, isSelect, parse, show, showChosen, type Control } from "./values.js";
+import { chosenIn, isChoice, isSelect, parse, show, showChosen, textFor, type Control } from "./values.js";
 import { announceUpdate } from "./widgets.js";
 
 /** The controls with one name. */
@@ -28,6 +28,12 @@ interface Input {
     readonly controls: readonly Control[];
     readonly slot: Slot;
     readonly error: Note;
+}
+
+/** The texts with which a row was added: by names, and in the controls without a field. */
+export interface Entered {
+    readonly texts: ReadonlyMap<string, string>;
+    readonly others: ReadonlyMap<Control, string>;
 }
 
 const textIn = (controls: readonly Control[]) => (isChoice(controls[0]!) ? chosenIn(controls).join("\n") : controls[0]!.value);
@@ -50,14 +56,18 @@ export class NewRow {
     readonly #confirmed = new Map<Control, string>();
     #stopWaiting: Unsubscribe | undefined;
     #isFilled = false;
+    /* Whether it has a row that is added when an invalid one has been corrected. The user's next input ends that. */
+    #waits = false;
 
     /** @param submit is called for the Enter key */
     constructor(private readonly form: Form, private readonly list: string, readonly element: HTMLElement, private readonly submit: () => void) {
         for (const type of ["input", "change"]) {
             element.addEventListener(type, () => this.#track(), this.#closed);
         }
-        element.addEventListener("input", ({ target }) =>
-            this.#inputs.forEach((input) => input.controls.includes(target as Control) && this.#showProblem(input)), this.#closed);
+        element.addEventListener("input", ({ target }) => {
+            this.#inputs.forEach((input) => (this.#waits || input.controls.includes(target as Control)) && this.#showProblem(input));
+            this.#waits = false;
+        }, this.#closed);
         element.addEventListener("keydown", (event) => {
             if (event.key === "Enter" && !event.isComposing && !event.defaultPrevented && (event.target as Element).localName === "input") {
                 event.preventDefault();
@@ -142,7 +152,7 @@ export class NewRow {
         this.#setError(input, problem);
         error.offer(answers);
         this.#asked.set(controls[0], problem && answers[0] && { problem, answer: answers[0] });
-        controls.forEach((control) => setAttribute(control, "aria-invalid", problem ? "true" : ""));
+        controls.forEach((control) => setAttribute(control, "aria-invalid", problem && problem.code !== INVALID_ROW ? "true" : ""));
     }
 
     #ask(input: Input, control: Control, doubt: Doubt): void {
@@ -169,7 +179,7 @@ export class NewRow {
                 : control.matches("[type=radio]:not(:checked)") ? slot.empty ?? { problem: REQUIRED } : parse(controls, control, slot);
             const text = control.value;
             const isSettled = isChoice(control) || text === this.#confirmed.get(control) || text === asRendered(control).value;
-            const doubt = !isSettled && doubtOf({ slot, parsed, text, control }, this.form.careful);
+            const doubt = !isSettled && doubtOf({ slot, parsed, text, control });
             if (doubt) {
                 this.#ask(input, control, doubt);
                 continue;
@@ -188,9 +198,8 @@ export class NewRow {
      * Adds the row if its values are valid, and empties the controls for the next one.
      *
      * @param defaults has the fields without a control
-     * @param append returns the form of the new row
      */
-    add(defaults: unknown, append: (content: unknown) => Form | undefined): void {
+    add(defaults: unknown, append: (content: unknown) => AddedRow | undefined): void {
         const values = this.#parse();
         if (!values) {
             return;
@@ -202,43 +211,51 @@ export class NewRow {
             const needed = name.endsWith(".") && entered.some((each) => each.name.startsWith(name));
             return values.has(name) ? { value: values.get(name) } : needed || preset !== undefined ? { value: preset } : undefined;
         }));
-        this.form.page.pending.set(this, row && {
-            kind: "entered",
-            row,
-            values: entered.flatMap(({ name }) => values.get(name) ?? []),
-            texts: new Map(entered.map(({ name, text }) => [name, text])),
-            others: new Map(this.#others().filter((each) => !/file|output/.test(each.type) && isChanged([each])).map((each) => [each, textIn([each])])),
-        });
+        if (row) {
+            const others = this.#others().filter((each) => !/file|output/.test(each.type) && isChanged([each]));
+            row.entered = { texts: new Map(entered.map(({ name, text }) => [name, text])), others: new Map(others.map((each) => [each, textIn([each])])) };
+        }
+        const isPressed = !this.#waits;
         this.discard();
-        this.#inputs[0]?.controls[0]!.focus();
+        if (isPressed) {
+            this.#inputs[0]?.controls[0]!.focus();
+        }
     }
 
-    /** Returns whether a rejection is that of the row that was added last, and the user has not begun the next one. */
-    canRefill({ edits, code }: RejectedEdit): boolean {
-        const sent = this.form.page.pending.of("entered", this);
-        const isSent = sent?.row.source.removed() && edits.length === 1 && sent.values.every((value) => mentions(edits[0]!.operation, value));
-        // With this code, a linked table has the row already, and adding it again would double it.
-        return isSent === true && this.#inputs.length > 0 && code !== "row-exists" && this.#entered().length === 0;
+    /** Returns the texts of an added row after it was edited. */
+    withValuesOf({ source }: Form, { others }: Entered): Entered {
+        return { others, texts: new Map(this.#inputs.map(({ name, controls }) => [name, textFor(controls, source.slot(name)!)])) };
     }
 
-    /** Puts that row back into the controls. */
-    refill(rejected: RejectedEdit, problem: Problem): void {
-        const { pending } = this.form.page;
-        const sent = pending.of("entered", this)!;
-        sent.others.forEach((text, control) => showText([control], text));
+    /** Whether the user has not begun the next row, so that the controls can take a rejected one. */
+    get isEmpty(): boolean {
+        return this.#inputs.length > 0 && this.#entered().length === 0;
+    }
+
+    /** Puts a rejected row back into the controls. */
+    refill({ texts, others }: Entered, rejected: RejectedEdit, problem: Problem): void {
+        others.forEach((text, control) => showText([control], text));
         for (const { name, controls } of this.#inputs) {
-            showText(controls, sent.texts.get(name) ?? textIn(controls));
+            showText(controls, texts.get(name) ?? textIn(controls));
             announceUpdate(controls[0]!);
         }
-        pending.set(this, undefined);
+        this.#waits = problem.code === INVALID_ROW;
         this.#showProblem(this.#inputs.find(({ name }) => endsWithName(rejected.field, name)) ?? this.#inputs[0]!, problem);
         this.#track();
         markShown(this.form.container, rejected, { withWork: true, settled: () => this.#entered().length === 0 });
     }
 
+    /** Adds the row if it has waited for the correction of an invalid one. */
+    retry(): void {
+        if (this.#waits) {
+            this.submit();
+        }
+    }
+
     /** Gives the controls the values of their HTML. */
     discard(): void {
         this.#confirmed.clear();
+        this.#waits = false;
         this.#others().forEach(reset);
         for (const input of this.#inputs) {
             input.controls.forEach(reset);
@@ -251,7 +268,7 @@ export class NewRow {
     close(): void {
         const { page } = this.form;
         // The next binding can be for another record.
-        this.#entered().forEach((value) => page.unsaved.giveBack(value));
+        this.#entered().forEach((value) => page.unsaved.giveBack({ ...value, cause: this.form.source.removed() ? undefined : "reasonFormEnded" }));
         this.discard();
         this.setEnabled(true);
         this.#closed.abort();

@@ -1,11 +1,10 @@
 // The edits of a container's forms on which the service has not decided yet.
 
+import type { AddedRow } from "./added-row.js";
 import type { Field } from "./field.js";
-import type { Form } from "./form.js";
 import type { Group } from "./group.js";
 import type { Rows } from "./rows.js";
 import { FieldEdit } from "./sent.js";
-import type { Control } from "./values.js";
 
 /** The edit of a Save button. Each of its fields has an item, too. */
 export interface Save {
@@ -19,27 +18,16 @@ export interface Save {
     left: boolean;
 }
 
-/** The row that an element with `data-new-row` has added last, with what its controls had. */
-interface EnteredRow {
-    readonly kind: "entered";
-    readonly row: Form;
-    readonly values: readonly unknown[];
-    readonly texts: ReadonlyMap<string, string>;
-    readonly others: ReadonlyMap<Control, string>;
-}
-
 type Item =
     | FieldEdit
     | Save
-    | EnteredRow
-    /** A row that a button has added. */
-    | { readonly kind: "row" }
+    | AddedRow
     /** The value of a button with `data-set`. Its rejection leaves nothing to give back. */
     | { readonly kind: "button"; readonly name: string; readonly value: unknown };
 
 type ItemOf<Kind> = Extract<Item, { kind: Kind }>;
 
-/** Each item has an owner: its field, group, new row, node or button. A later edit of that owner replaces it. */
+/** Each item has an owner: its field, group, node or button. A later edit of that owner replaces it. */
 export class Pending {
     readonly #items = new Map<unknown, Item>();
 

@@ -1,20 +1,22 @@
 // Decides where a page shows a rejected edit, and which controls get their values back. It uses neither the page nor the document.
 
 import type { Outcome } from "../stores/shown.js";
+import type { UnsentEdit } from "../thalweg.js";
+import type { AddedRow } from "./added-row.js";
 import type { Field } from "./field.js";
 import type { Group } from "./group.js";
-import type { NewRow } from "./new-row.js";
 import type { Problem } from "./options.js";
-import { INVALID_ROW, OTHER_INVALID } from "./problems.js";
+import { formProblem, INVALID_ROW, LATE_WRITE } from "./problems.js";
 
 /** A bound field, with what a rejection has to do with it. */
 export interface Candidate {
     readonly field: Field;
     readonly name: string;
-    readonly node: unknown;
-    /** Whether the user types directly into a string. Such words do not return to their control. */
+    readonly label: string;
+    /** The rejected edits that have written it. */
+    readonly edits?: readonly UnsentEdit[];
+    /** Whether the user types directly into a string. Such words return to their control only to wait for an invalid row. */
     readonly isString?: boolean;
-    readonly hasProblem?: boolean;
     /** Whether the rejection has taken back its latest edit. */
     readonly reverted?: boolean;
     /** Whether the rejection is about an earlier value, which the user has replaced since. */
@@ -37,12 +39,10 @@ export interface Facts {
     readonly problem: Problem;
     /** The field that the rejection names. */
     readonly path?: string | undefined;
-    /** The number of its edits. */
-    readonly edits: number;
-    /** How many of them the user has entered, and no button has set. */
-    readonly entered: number;
-    /** The new row whose empty controls can take the rejected one. */
-    readonly newRow?: NewRow | undefined;
+    /** The edits that the user has entered, and no button has set. */
+    readonly entered: readonly UnsentEdit[];
+    /** The row whose addition is rejected, if the page can add it again or give it back to its controls. */
+    readonly row?: AddedRow | undefined;
     /** The groups whose Save was taken back. */
     readonly saves: readonly { readonly group: Group; readonly left: boolean }[];
     readonly candidates: readonly Candidate[];
@@ -53,76 +53,73 @@ export type Action =
     | { readonly type: "return" | "notice"; readonly field: Field; readonly problem: Problem | undefined }
     /** The field forgets its latest edit, or the earlier value. */
     | { readonly type: "forget" | "forgetEarlier"; readonly field: Field }
-    | { readonly type: "refill"; readonly row: NewRow }
+    | { readonly type: "addAgain" | "refill"; readonly row: AddedRow }
     | { readonly type: "endSave" | "explain"; readonly group: Group }
     /** The status need not show the reason, nor the work if the controls of these fields have all of it. */
     | { readonly type: "hide"; readonly withWork: boolean; readonly fields: readonly Field[] }
     /** No control shows the problem. */
-    | { readonly type: "report"; readonly problem: Problem };
+    | { readonly type: "report" };
 
 /** Whether a path ends with the name of a field. */
 export const endsWithName = (path: string | undefined, name: string): boolean => `.${path}`.endsWith(`.${name}`);
 
+/* Returns the fields at which the reason appears, if the rejection names one. */
+function blamedBy({ problem, path, candidates }: Facts, takenBack: readonly Candidate[]): Candidate[] {
+    if (problem.code === INVALID_ROW) {
+        // The invalid fields have their own marks.
+        return [];
+    }
+    // The index of a row in the path may be outdated, so the edits of this page count first.
+    const namesakes = takenBack.filter(({ name }) => endsWithName(path, name));
+    const withPath = (namesakes.length > 0 ? takenBack : candidates).filter(({ hasPath, left }) => hasPath && !left);
+    return withPath.length > 0 ? withPath : namesakes;
+}
+
 /** Returns what has become of a rejection, and what the page has to do, in that order. */
 export function route(facts: Facts): { readonly outcome: Outcome; readonly actions: readonly Action[] } {
-    const { newRow, candidates, saves } = facts;
-    if (newRow) {
-        return { outcome: "shown", actions: [{ type: "refill", row: newRow }] };
-    }
+    const { problem, row, candidates, saves } = facts;
     const reverted = candidates.filter((each) => each.reverted);
-    const corrected = candidates.find((each) => each.corrected);
-    if (corrected && reverted.length === 0) {
-        // The service will decide on the later value.
-        return { outcome: "corrected", actions: [{ type: "forgetEarlier", field: corrected.field }, { type: "hide", withWork: facts.edits === 1, fields: [] }] };
+    const isCovered = (by: readonly Candidate[]) => facts.entered.every((edit) => by.some(({ edits }) => edits?.includes(edit)));
+    if (row && reverted.length === 0) {
+        return row.isCorrected
+            ? { outcome: "corrected", actions: [{ type: "addAgain", row }, { type: "hide", withWork: true, fields: [] }] }
+            : { outcome: "shown", actions: [{ type: "refill", row }] };
+    }
+    const corrected = candidates.filter((each) => each.corrected);
+    if (corrected.length > 0 && reverted.length === 0 && isCovered(corrected)) {
+        // The service will decide on the later values.
+        const forgotten = corrected.map(({ field }): Action => ({ type: "forgetEarlier", field }));
+        return { outcome: "corrected", actions: [...forgotten, { type: "hide", withWork: true, fields: [] }] };
     }
     // The values of a group that the user has left go to the status.
     const takenBack = reverted.filter(({ left }) => !left);
-    const hasName = ({ name }: Candidate) => endsWithName(facts.path, name);
-    // The index of a row in the path may be outdated, so the edits of this page count first.
-    const named = takenBack.some(hasName) ? [] : candidates.filter(({ hasPath, left }) => hasPath && !left);
-    const others = otherInvalidFields(facts, takenBack);
-    const problem = others ? OTHER_INVALID : facts.problem;
     const groups = saves.filter(({ left }) => !left).map(({ group }) => group);
-    // A group shows the reason once: at the field that it names, or else at its button.
-    const withPath = takenBack.filter(({ hasPath }) => hasPath);
-    const blamed = others ? [] : [...named, ...withPath.length > 0 ? withPath : takenBack.filter(hasName)];
-
-    const show = (each: Candidate): Action => {
-        const isSilent = groups.includes(each.group!) && !blamed.includes(each);
-        const own = hasName(each) ? problem : each.retriedAfter ?? problem;
-        return { type: each.reverted ? "return" : "notice", field: each.field, problem: isSilent ? undefined : own };
+    const blamed = blamedBy(facts, takenBack);
+    const problemAt = (each: Candidate): Problem | undefined => {
+        if (blamed.includes(each) || problem.code === LATE_WRITE) {
+            return problem;
+        }
+        // A group shows the reason once: at the field that it names, or else at its button.
+        if (groups.includes(each.group!)) {
+            return undefined;
+        }
+        return each.retriedAfter ?? (blamed[0] ? formProblem(problem.code, "formBecauseOf", blamed[0].label) : problem);
     };
     const isForgotten = (each: Candidate) => each.reverted && (each.left || each.discarded);
-    const withWork = groups.length > 0 || facts.entered <= takenBack.filter(({ isString }) => !isString).length;
-    const isShown = groups.length + takenBack.length + named.length > 0;
+    const shown = [...new Set([...takenBack, ...blamed])];
+    // One rejection has all late writes, also those of other batches than the Save.
+    const withWork = groups.length > 0 && problem.code !== LATE_WRITE
+        || isCovered([...corrected, ...takenBack.filter(({ isString }) => !isString || problem.code === INVALID_ROW)]);
+    const isShown = groups.length + shown.length > 0;
     return {
         outcome: takenBack.some(({ repeated }) => repeated) ? "repeated" : "shown",
         actions: [
-            ...others ?? [],
             ...saves.map(({ group }): Action => ({ type: "endSave", group })),
             ...reverted.filter(isForgotten).map(({ field }): Action => ({ type: "forget", field })),
-            ...[...new Set([...takenBack, ...named])].filter((each) => !isForgotten(each)).map(show),
+            ...shown.filter((each) => !isForgotten(each))
+                .map((each): Action => ({ type: each.reverted ? "return" : "notice", field: each.field, problem: problemAt(each) })),
             ...groups.map((group): Action => ({ type: "explain", group })),
-            isShown ? { type: "hide", withWork, fields: takenBack.map(({ field }) => field) } : { type: "report", problem },
+            isShown ? { type: "hide", withWork, fields: takenBack.map(({ field }) => field) } : { type: "report" },
         ],
     };
-}
-
-/* A link lists the other invalid attributes as "name: message; …". Returns their notices, unless one of them has no certain field. */
-function otherInvalidFields({ problem: { code, reason }, candidates }: Facts, [edited]: readonly Candidate[]): Action[] | undefined {
-    if (code !== INVALID_ROW || !edited) {
-        return undefined;
-    }
-    const notices: Action[] = [];
-    for (const part of reason.split(/; (?=[\w.]+: )/)) {
-        // The reason does not tell whether it is about a row or its parent.
-        const [found, namesake] = candidates.filter(({ name }) => part.startsWith(`${name}: `));
-        if (!found || namesake || found.node !== edited.node || found.reverted && !found.left) {
-            return undefined;
-        }
-        if (!found.hasProblem) {
-            notices.push({ type: "notice", field: found.field, problem: { code, reason: part.slice(`${found.name}: `.length) } });
-        }
-    }
-    return notices;
 }

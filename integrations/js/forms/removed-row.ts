@@ -5,6 +5,7 @@ import { activeElement, isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { typedValuesOf } from "../stores/typed.js";
+import { DIALOG } from "./dismissal.js";
 import type { Field } from "./field.js";
 import { isUserEvent } from "./focus.js";
 import type { Kept } from "./kept.js";
@@ -105,7 +106,7 @@ function showNotice(scope: Scope, typed: Kept, path: Path, replaces: boolean): v
     box.style.cssText = "display: block; box-sizing: border-box; width: 100%; margin-bottom: 1em";
     notice.append(box, button(scope.describe(DISMISS, around), goOn));
     // Outside a modal dialog, nothing can have the focus.
-    (around.closest("dialog, [role=dialog]") ?? document.body).append(notice);
+    (around.closest(DIALOG) ?? document.body).append(notice);
     observer.observe(document, { subtree: true, childList: true });
     wait();
     takeOver();

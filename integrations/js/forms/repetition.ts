@@ -69,7 +69,7 @@ export class Repetition {
         const sent = this.page.pending.of("field", field)?.latest;
         // An outdated list would remove the choices of others.
         const isSingleChoice = sent?.chosen && sent.value !== undefined && !Array.isArray(sent.value);
-        if (code === INVALID_VALUE && isSingleChoice && field.careful && !field.group) {
+        if (code === INVALID_VALUE && isSingleChoice && !field.group) {
             this.#choices.set(field, { value: sent.value, context: field.context() });
         }
     }

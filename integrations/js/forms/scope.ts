@@ -38,10 +38,6 @@ export abstract class Scope {
         this.isInRow = outer !== undefined || source.path(false).some((key) => /^\d+$/.test(key));
     }
 
-    get careful(): boolean {
-        return this.options.careful === true;
-    }
-
     /** Shows the present values and rights. */
     abstract refresh(): void;
 

@@ -1,4 +1,4 @@
-// Finds the values that scripts put into the controls of careful forms. An assignment causes no event, so the controls are read at
+// Finds the values that scripts put into the controls of forms. An assignment causes no event, so the controls are read at
 // intervals and before the user's actions. The time of a change tells whether it is a value, or only the work of a mask or a formula.
 
 import { all, type Unsubscribe } from "../stores/store.js";
@@ -47,7 +47,7 @@ export class ScriptedValues {
         this.#checked = performance.now();
         let found = false;
         for (const field of this.fields) {
-            if (field.careful && hasControls(field)) {
+            if (hasControls(field)) {
                 const isReaction = since >= this.#pressed && since < Math.max(this.#reacting, this.#formatting.get(field) ?? -Infinity);
                 found = field.noteSilentChange(isReaction || !this.#used.has(field)) || found;
             }

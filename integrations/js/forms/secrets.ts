@@ -25,3 +25,6 @@ export function isSecret(control: Element): boolean {
     }
     return secrets.has(control);
 }
+
+/** Whether a control has card data or a one-time code, which its page has not chosen to share. */
+export const isUnshared = (control: Element): boolean => isSecret(control) && !isPassword(control) && !control.hasAttribute("data-thalweg-bound");

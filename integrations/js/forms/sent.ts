@@ -1,6 +1,7 @@
-import { isObject, sameJson } from "../internal/json.js";
-import type { RejectedEdit } from "../thalweg.js";
+import { sameJson } from "../internal/json.js";
+import type { RejectedEdit, UnsentEdit } from "../thalweg.js";
 import type { Field } from "./field.js";
+import { isEditOf, mayStore, touches, writesOf } from "./operations.js";
 import type { Problem } from "./options.js";
 import type { Candidate } from "./rejections.js";
 import { snapshot } from "./sources.js";
@@ -15,15 +16,16 @@ export interface Sent {
     readonly seen: readonly unknown[];
 }
 
-/** Whether an encoded operation has a value or a member name anywhere in it. */
-export function mentions(json: unknown, value: unknown): boolean {
-    return sameJson(json, value) || typeof json === "object" && json !== null
-        && Object.entries(json).some(([name, member]) => name === value || mentions(member, value));
+/** Returns those of some pending or rejected edits that may have written a field, whose values were the given ones. */
+export function editsOf(field: Field, edits: readonly UnsentEdit[], values: readonly unknown[]): UnsentEdit[] {
+    const { name, string, scope: { source, page } } = field;
+    const own = edits.filter((edit) => isEditOf(edit, string ?? source.structure));
+    const path = source.storedPath(name);
+    // Operations have the indexes of their time, so only the value then tells the rows of a list apart.
+    const inAnyRow = page.lists.mayHaveMoved(source.value);
+    return string !== undefined ? own : own.filter(({ operation }) => writesOf(operation).some((write) => touches(write, path, inAnyRow))
+        && (!inAnyRow || values.some((value) => mayStore(operation, value))));
 }
-
-/** Whether one of some operations may store a value under a key. */
-export const stores = (operations: readonly unknown[], key: string, value: unknown): boolean => operations.some((operation) =>
-    mentions(operation, key) && (value === undefined || Array.isArray(value) || isObject(value) || mentions(operation, value)));
 
 /** The edits of one field on which the service has not decided yet. */
 export class FieldEdit {
@@ -52,10 +54,11 @@ export class FieldEdit {
 
     /** Returns what a rejection has to do with these edits. */
     factsOf(rejected: RejectedEdit): Partial<Candidate> {
-        const { latest, repetition, retriedAfter, field: { scope, name } } = this;
-        const isAffected = latest !== undefined && this.#operationsIn(rejected).length > 0;
+        const { latest, repetition, retriedAfter, field } = this;
+        const edits = latest ? editsOf(field, rejected.edits, [latest.value, ...this.#corrected]) : [];
         return {
-            reverted: isAffected && (latest.text === undefined || !this.isLatest(snapshot(scope.source.slot(name)?.get()))),
+            edits,
+            reverted: edits.length > 0 && (latest!.text === undefined || !this.isLatest(snapshot(field.scope.source.slot(field.name)?.get()))),
             corrected: this.#indexOfCorrected(rejected) >= 0,
             repeated: repetition !== undefined,
             discarded: repetition === "discarded",
@@ -68,12 +71,7 @@ export class FieldEdit {
         this.#corrected.splice(0, this.#indexOfCorrected(rejected) + 1);
     }
 
-    #indexOfCorrected(rejected: RejectedEdit): number {
-        return this.#corrected.findIndex((value) => stores(this.#operationsIn(rejected), this.field.name.split(".").at(-1)!, value));
-    }
-
-    #operationsIn({ edits }: RejectedEdit): unknown[] {
-        const structure = this.field.string ?? this.field.scope.source.structure;
-        return edits.filter(({ path }) => structure === "" || path.endsWith(`/${structure}`)).map(({ operation }) => operation);
+    #indexOfCorrected({ edits }: RejectedEdit): number {
+        return this.#corrected.findIndex((value) => editsOf(this.field, edits, [value]).some(({ operation }) => mayStore(operation, value)));
     }
 }

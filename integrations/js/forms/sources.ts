@@ -1,12 +1,13 @@
 // Finds the value for the name of a control, in a tree or a map.
 
-import { isTreeNode, placeOf, setCreates, type Placed } from "../internal/hooks.js";
+import { asFormWrite, isTreeNode, placeOf, setCreates, type Placed } from "../internal/hooks.js";
 import { isObject } from "../internal/json.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
 import type { Reading } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { watchKey } from "./keys.js";
+import type { Path } from "./operations.js";
 import type { Format, FormOptions, FormValue } from "./options.js";
 
 const LEAF = "com.fluidframework.leaf.";
@@ -15,6 +16,8 @@ interface Schema {
     readonly kind: string;
     readonly identifier?: string;
     readonly allowedTypes?: unknown;
+    /** That under which a field is stored, if it is not its name. */
+    readonly key?: string | undefined;
     /** The fields of an object, or the types in an array or a map. Classes that are derived from a stored schema have none. */
     readonly info?: Record<string, Schema>;
     readonly formats?: Record<string, Format>;
@@ -67,6 +70,8 @@ export interface Source {
     slot(name: string): Slot | undefined;
     /** Returns the keys and indexes from the root of the tree. With `stable`, identifiers replace indexes, which others may not share. */
     path(stable: boolean): string[];
+    /** Returns the place of a field as operations name it. */
+    storedPath(name: string): Path;
     /** Returns what tells a row from others if its stable path has an index. */
     fingerprint(): unknown;
     /** Whether the node has been removed, itself or with an ancestor. */
@@ -274,10 +279,30 @@ function pathOf(node: Node, stable: boolean): string[] {
     return [...pathOf(parent, stable), identifier ?? String(key)];
 }
 
+const storedKey = (schema: Schema | undefined, name: string) => (schema?.kind === "object" ? member(schema.info, name)?.key : undefined) ?? name;
+
+function storedPathOf(node: Node): Path {
+    const { parent, key } = placeOf(node);
+    return !parent ? [] : [...storedPathOf(parent), typeof key === "number" ? key : storedKey(schemaOf(parent), key!)];
+}
+
+function storedKeys(node: Node, name: string): string[] {
+    let schema: Schema | undefined = schemaOf(node);
+    return (schema.kind === "map" || Object.hasOwn(node, name) ? [name] : name.split(".")).map((each) => {
+        const key = storedKey(schema, each);
+        schema = inside(schema, each);
+        return key;
+    });
+}
+
 function topOf(node: Node): Node {
     const { parent } = placeOf(node);
     return parent ? topOf(parent) : node;
 }
+
+/* The client returns such a write if it has missed another value, instead of letting the last one win. */
+const marked = (owner: object, slot: Slot | undefined): Slot | undefined =>
+    slot && { ...slot, set: (value, entered) => asFormWrite(owner, () => slot.set(value, entered)) };
 
 /* Maps and strings keep their place. */
 const FIXED = { fingerprint: () => undefined, removed: () => false };
@@ -292,8 +317,9 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
             fingerprint: () => (pathOf(given, true).some((key) => /^\d+$/.test(key)) ? Object.values(given).filter((each) => !isNode(each)) : undefined),
             removed: () => topOf(given) !== root,
             structure: placeOf(given).tree ?? "",
-            slot: (name) => nodeSlot(given, name, member(formats, name)),
+            slot: (name) => marked(given, nodeSlot(given, name, member(formats, name))),
             path: (stable) => pathOf(given, stable),
+            storedPath: (name) => [...storedPathOf(given), ...storedKeys(given, name)],
             watch: (name, listener) => watchField(given, name, listener),
         };
     }
@@ -302,9 +328,24 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
         throw Object.assign(new TypeError(`value must be an object or map node of a tree, or a map, was ${String(value)}`), { code: "argument" });
     }
     const { id = "", path = "" } = map.structure ?? map;
-    return { ...common, structure: id, slot: (name) => keySlot(map, name, undefined, member(formats, name)), path: () => path.split("/").filter(Boolean) };
+    const keys = path.split("/").filter(Boolean);
+    return {
+        ...common,
+        structure: id,
+        slot: (name) => marked(map.structure ?? map, keySlot(map, name, undefined, member(formats, name))),
+        path: () => keys,
+        storedPath: (name) => [...keys, name],
+    };
 }
 
 export function textSource(text: SharedString): Source {
-    return { ...FIXED, value: text as unknown as FormValue, structure: text.id, slot: () => ({ get: () => text, set() {} }), path: () => [], watch: () => () => {} };
+    return {
+        ...FIXED,
+        value: text as unknown as FormValue,
+        structure: text.id,
+        slot: () => ({ get: () => text, set() {} }),
+        path: () => [],
+        storedPath: () => [],
+        watch: () => () => {},
+    };
 }

@@ -6,6 +6,7 @@ import { transformPosition } from "../internal/edits.js";
 import { isActive } from "../internal/focus.js";
 import type { Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
+import { changedWords, mergeWords } from "./merge.js";
 import { directionOf } from "./undo.js";
 import { changeValues, isUpdating } from "./widgets.js";
 
@@ -45,11 +46,24 @@ export class TextControl {
     /* The value of the control before the user's latest input. */
     #shown = "";
 
-    /** @param edit runs an edit of the user, and returns whether it has succeeded */
-    constructor(private readonly control: TextElement, readonly text: SharedString, private readonly edit: (edit: () => void) => boolean) {
+    /* The text with the user's pending edits and their caret, as it was before a rejection has taken these back. */
+    #latest = { text: "", caret: 0 };
+    /* While the user's words wait in the control: the stored text that they are based on, and whether another user has edited that. */
+    #held: { base: string | undefined; isOvertaken: boolean } | undefined;
+
+    /**
+     * @param edit runs an edit of the user, and returns whether it has succeeded
+     * @param typedOn is called for each input while the words wait
+     */
+    constructor(
+        private readonly control: TextElement,
+        readonly text: SharedString,
+        private readonly edit: (edit: () => void) => boolean,
+        typedOn: () => void,
+    ) {
         this.#binding = new TextBinding({ text }, {
             dom: control,
-            changed: (changes) => changeValues([control], () => changes.forEach((edits) => this.#show(edits))),
+            changed: (changes) => this.#held || changeValues([control], () => changes.forEach((edits) => this.#show(edits))),
             selection: () => ({ anchor: control.selectionStart ?? 0, head: control.selectionEnd ?? 0 }),
             // Any change of the value ends a composition.
             draftRange: () => [0, Infinity],
@@ -60,7 +74,8 @@ export class TextControl {
         this.#load();
         const element: HTMLElement = control;
         const { signal } = this.#closed;
-        element.addEventListener("input", () => isUpdating(control) || this.#write(), { signal });
+        element.addEventListener("input", () => isUpdating(control) || (this.#held ? typedOn() : this.#write()), { signal });
+        signal.addEventListener("abort", this.#binding.text.on("changed", ({ local }) => this.#follow(local)));
         // The browser's own undo would also take back what others have typed.
         for (const type of ["beforeinput", "keydown"] as const) {
             element.addEventListener(type, (event) => this.#revert(event), { signal, capture: true });
@@ -71,6 +86,60 @@ export class TextControl {
     #visible(text: string): string {
         const shown = text.replaceAll("\r", "\u200B");
         return this.control.type === "textarea" ? shown : shown.replaceAll("\n", "\u21B5");
+    }
+
+    get #stored(): string {
+        return this.#visible(this.text.getText());
+    }
+
+    /* A rejection is a local change, and is reported in the same turn. */
+    #follow(local: boolean): void {
+        const note = () => this.#held ?? (this.#latest = { text: this.#stored, caret: this.control.selectionEnd ?? 0 });
+        if (!this.#held) {
+            return void (local ? queueMicrotask(note) : note());
+        }
+        if (local) {
+            this.#held.base = this.#held.isOvertaken ? undefined : this.#stored;
+        } else {
+            this.#held.isOvertaken = true;
+        }
+    }
+
+    /** Puts the words that a rejection has just taken back into the control. Nothing is written until `release`. */
+    hold(): void {
+        if (!this.#held) {
+            this.#held = { base: this.#stored, isOvertaken: false };
+            this.#keepingCaret(this.#latest.caret, () => changeValues([this.control], () => (this.control.value = this.#latest.text)));
+        }
+    }
+
+    /** Writes the words that have waited, and returns whether they fit the stored text. Without `writes`, it drops them. */
+    release(writes: boolean): boolean {
+        const { control } = this;
+        const [base, stored] = [this.#held?.base, this.#stored];
+        const merged = writes && base !== undefined ? mergeWords(base, control.value, stored, true) : undefined;
+        let position = 0;
+        const edits = changedWords(stored, merged ?? stored).flatMap(({ from, to, text }): Edit[] => {
+            const retain = from - position;
+            position = to;
+            return [{ retain }, ...text ? [{ insert: cleanText(text) }] : [], ...to > from ? [{ delete: to - from }] : []];
+        });
+        this.#held = undefined;
+        let isWritten = merged !== undefined;
+        this.#keepingCaret(control.selectionEnd ?? 0, () => {
+            this.#load();
+            isWritten &&= edits.length === 0 || this.edit(() => this.#binding.apply(edits));
+            this.#load();
+        });
+        return isWritten;
+    }
+
+    #keepingCaret(caret: number, change: () => void): void {
+        change();
+        // Safari gives the focus to a control whose selection is set.
+        if (this.control.matches(":focus")) {
+            this.control.setSelectionRange(caret, caret);
+        }
     }
 
     #load(): void {
@@ -123,7 +192,7 @@ export class TextControl {
 
     #revert(event: KeyboardEvent | InputEvent): void {
         const direction = directionOf(event);
-        if (direction) {
+        if (direction && !this.#held) {
             event.preventDefault();
             // Chromium sends the undo of another control here if the latest typing was in this one.
             if (event.type === "keydown" || isActive(this.control)) {

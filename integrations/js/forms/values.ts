@@ -16,7 +16,17 @@ const DATES = new Map<unknown, readonly [string, string]>([
     ["month", [String.raw`\d{4}-(0[1-9]|1[0-2])`, "2030-12"]],
     ["time", [TIME, "23:59"]],
     ["datetime", [`${DATE}T${TIME}`, "2030-12-31T23:59"]],
-    ["instant", [String.raw`${DATE}T${TIME}(Z|[+-]\d\d:\d\d)?`, "2030-12-31T23:59"]],
+    ["instant", [String.raw`(${DATE}|10000-01-01)T${TIME}(Z|[+-]\d\d:\d\d)?`, "2030-12-31T23:59"]],
+]);
+/* What tells the stored values of formats apart, whatever their range. */
+const SHAPES = new Map<Format, RegExp>([
+    ["date", /^[+-]?\d+-\d+-\d+$/],
+    ["month", /^[+-]?\d+-\d+$/],
+    ["time", /^\d+:[\d:.]+$/],
+    ["datetime", /T[\d:.]+$/],
+    ["instant", /T[\d:.]+[Z+-]/],
+    ["integer", /^-?\d+$/],
+    ["decimal", /^-?[\d.]+(E[+-]?\d+)?$/i],
 ]);
 const DATE_CONTROLS = new Map<string, Format>([["date", "date"], ["month", "month"], ["time", "time"], ["datetime-local", "datetime"]]);
 
@@ -64,7 +74,8 @@ export function hasPartialYear(value: unknown, control: Control | undefined, slo
     return typeof value === "string" && /^0\d{3}-/.test(value) && (DATES.has(kindOf(control, slot).format) || control?.type === "week");
 }
 
-function isList(controls: readonly Control[], slot: Slot): boolean {
+/** Whether the controls of a field choose the elements of a list. */
+export function isList(controls: readonly Control[], slot: Slot): boolean {
     const control = controls[0]!;
     return control.type === "select-multiple"
         || control.type === "checkbox" && (slot.type === "array" || Array.isArray(slot.get()) || new Set(controls.map(({ value }) => value)).size > 1);
@@ -121,13 +132,25 @@ function parseNumber(text: string, control: Control | undefined, type: string, f
     return { value: type === "number" ? Number(plain) : plain };
 }
 
-function parseDate(text: string, format: Format, [pattern, example]: readonly [string, string]): Parsed {
+function parseDate(text: string, format: Format, [pattern, example]: readonly [string, string], stored: unknown): Parsed {
     const day = text.match(`^${DATE}`)?.[0];
     // Engines accept 30 February, and return a day of March.
     if (!new RegExp(`^${pattern}$`).test(text) || day && new Date(day).toJSON()?.slice(0, day.length) !== day) {
         return problem("date", "formDate", example);
     }
-    return { value: format === "instant" ? new Date(text).toJSON() : text };
+    const value = format === "instant" ? instantOf(text, stored).toJSON() : text;
+    return value.startsWith("+") ? problem("date", "formDate", example) : { value };
+}
+
+/* Java adds the name of a zone in brackets. */
+const timeOf = (stored: unknown) => new Date(String(stored).replace(/\[.*\]$/, ""));
+
+/* When summer time ends, an hour of local times is repeated. Such a time keeps the offset of the stored one. */
+function instantOf(text: string, stored: unknown): Date {
+    // East of Greenwich, the year 9999 of UTC ends in the year 10000.
+    const first = new Date(text.replace(/^10000/, "+010000"));
+    const second = new Date(first.getTime() + (timeOf(stored).getTimezoneOffset() - first.getTimezoneOffset()) * 60_000);
+    return /T[\d:.]+$/.test(text) && second.toJSON() && localText(second) === localText(first) ? second : first;
 }
 
 /**
@@ -168,6 +191,29 @@ function choiceFor(value: unknown, choices: readonly string[], type: string | un
     const meaning = meaningOf(text, type, format);
     const find = (wanted: unknown) => choices.find((each) => each.trim() !== "" && meaningOf(each, type, format) === wanted);
     return meaning === undefined ? undefined : find(meaning) ?? (value === false && choices.some(booleanOf) ? find(undefined) : undefined);
+}
+
+/** Returns the stored value as the text of a field, in which each chosen value has a line. */
+export function textFor(controls: readonly Control[], slot: Slot): string {
+    const first = controls.find(isChoice);
+    if (!first) {
+        return textOf(controls[0], slot);
+    }
+    if (isList(controls, slot)) {
+        return elementsOf(controls, slot).flatMap(({ choice }) => choice ?? []).join("\n");
+    }
+    if (first.type === "checkbox" && !storesItsValue(slot)) {
+        return slot.get() === true ? first.value : "";
+    }
+    const { type, format } = kindOf(first, slot);
+    return choiceFor(slot.get() ?? "", textsIn(controls), type, format) ?? textOf(first, slot);
+}
+
+/** Returns whether a stored value has another form than the page's schema declares, such as a time in a date. */
+export function hasOtherFormat({ format, get }: Slot): boolean {
+    const pattern = typeof format === "string" ? SHAPES.get(format) : undefined;
+    const fits = (text: string) => (Array.isArray(format) ? format.includes(text) : pattern?.test(text) ?? true);
+    return [get()].flat().some((value) => typeof value === "string" && !fits(value));
 }
 
 /** Returns whether a select has no option for a stored value that is not empty. */
@@ -238,9 +284,9 @@ export function setError(control: Control, message: string): void {
 /**
  * Returns the value that the controls of a field have, or why it cannot be stored.
  *
- * @param careful whether a `required` select must not be emptied
+ * @param isStrict whether a `required` select must not be emptied
  */
-export function parse(controls: readonly Control[], control: Control, slot: Slot, careful = false): Parsed {
+export function parse(controls: readonly Control[], control: Control, slot: Slot, isStrict = false): Parsed {
     if (isList(controls, slot)) {
         const chosen = chosenIn(controls);
         // A value for which the page has no choice stays.
@@ -255,7 +301,7 @@ export function parse(controls: readonly Control[], control: Control, slot: Slot
     if (!isChoice(control)) {
         return violation(control) ?? parseText(value, control, slot);
     }
-    if (careful && isSelect(control) && control.required && value === "" && textOf(control, slot) !== "") {
+    if (isStrict && isSelect(control) && control.required && value === "" && textOf(control, slot) !== "") {
         return { problem: REQUIRED };
     }
     return parseChoice(value, controls, control, slot);
@@ -266,7 +312,7 @@ export const parseChoice = (text: string, controls: readonly Control[], control:
     (text.trim() !== "" && kindOf(control, slot).type === "boolean" ? parseBoolean(text, textsIn(controls)) : parseText(text, control, slot));
 
 /** Returns a time in the user's zone, as `datetime-local` has it. */
-const localText = (time: Date) => new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON().slice(0, 19).replace(/:00$/, "");
+const localText = (time: Date) => new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON().replace(/^\+0|(:00)?\.\d+Z$/g, "");
 
 /**
  * Returns what is stored for the value of a component, or why it cannot be stored.
@@ -313,7 +359,7 @@ export function parseText(text: string, control: Control | undefined, slot: Slot
     }
     const date = DATES.get(format);
     return isNumber(type, format) ? parseNumber(text, control, type, format, separator)
-        : date ? parseDate(text.trim(), format!, date) : { value: text };
+        : date ? parseDate(text.trim(), format!, date, slot.get()) : { value: text };
 }
 
 /** Stores a value. An array node gets only its differences, so that the choices of several users add up. */
@@ -336,8 +382,7 @@ export function textOf(control: Control | undefined, slot: Slot): string {
     const value = slot.get();
     const { type, format } = kindOf(control, slot);
     const text = typeof value === "object" || value === undefined ? "" : String(value);
-    // Java adds the name of a zone in brackets.
-    const time = format === "instant" ? new Date(text.replace(/\[.*\]$/, "")) : undefined;
+    const time = format === "instant" ? timeOf(text) : undefined;
     if (time?.toJSON()) {
         return localText(time);
     }

@@ -40,6 +40,10 @@ export const TEXTS = {
     formLeaveFailed: "One of your changes is not saved, so the link has not been opened. Please check your changes.",
     formLeaveAnyway: "Leave anyway",
     formCancel: "Cancel",
+    formBecauseOf: (label: string) => `This was not saved because of the field “${label}”.`,
+    formSaveWaiting: "Your changes are not saved yet. They will be saved as soon as possible, even if you cancel now.",
+    formRemoveForGood: "Remove this entry for good? Data that this form does not show is deleted with it.",
+    formUnshared: "This cannot be entered here, because other users would see it.",
 };
 
 /** Identifies a text in every language. */

@@ -35,7 +35,7 @@ export function useInput(options: InputOptions): (element: HTMLInputElement | HT
 /**
  * Binds one field of a tree node or a map, for a controlled component such as those of MUI. Give the component no `name`.
  *
- * In these examples, `due`, `country`, `budget` and `title` are results of this hook, with the option `userOnly`:
+ * In these examples, `due`, `country`, `budget` and `title` are results of this hook:
  *
  * ```tsx
  * // MUI's date picker, for a field with the format "date"

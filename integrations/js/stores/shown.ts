@@ -25,11 +25,11 @@ export interface UnsavedField {
     readonly name: string;
     readonly label: string | undefined;
     /** Its node, if that is in a list. */
-    readonly row: unknown;
+    readonly row?: unknown;
     /** The value as the control shows it. */
     readonly words: string | boolean;
     /** The value of its pending edit. */
-    readonly sent: unknown;
+    readonly sent?: unknown;
 }
 
 /** A value that a script has set without an event. It is no longer marked as not saved if it arrives, for example from a hook. */
@@ -62,17 +62,20 @@ export interface Forms {
 
 const MAX_EDITS = 1000;
 
-/* Each listener of a container receives its own copy of an edit. */
-const keyOf = ({ path, operation, reason }: UnsentEdit) => JSON.stringify([path, reason, operation]);
+/* Each listener of a container receives its own copy of an edit. In returned work, typed characters have other positions. */
+const keyOf = ({ path, operation, reason }: UnsentEdit) =>
+    JSON.stringify([path, reason, operation], (name, value: unknown) => (name === "pos1" || name === "pos2" ? undefined : value));
 
 class Displays {
-    readonly #edits = new Map<string, Shown>();
+    readonly #edits = new Map<string, Shown[]>();
     #statuses = 0;
     /** Called when `hasStatus` may have changed. */
     onStatus: (() => void) | undefined;
     /** Returns the controls of each binding of a field. Its name is its path without the indexes of rows, and empty for a text that is a part. */
     controlsOf: ((part: string, name: string) => readonly (readonly Element[])[]) | undefined;
     unsavedFields: (() => readonly UnsavedField[]) | undefined;
+    /** Returns whether a control cannot show its value, because another release of the application has stored it. */
+    hasOtherFormat: (() => boolean) | undefined;
     forms: Forms | undefined;
     /** Oldest first. */
     readonly removedRows = new Set<RemovedRow>();
@@ -92,19 +95,20 @@ class Displays {
     }
 
     mark(edit: UnsentEdit, shown: Shown): void {
-        this.#edits.set(keyOf(edit), shown);
+        const key = keyOf(edit);
+        this.#edits.set(key, [...this.#edits.get(key) ?? [], shown]);
         if (this.#edits.size > MAX_EDITS) {
             this.#edits.delete(this.#edits.keys().next().value!);
         }
     }
 
     shown(edit: UnsentEdit): Shown | undefined {
-        return this.#edits.size > 0 ? this.#edits.get(keyOf(edit)) : undefined;
+        return this.#edits.size > 0 ? this.#edits.get(keyOf(edit))?.[0] : undefined;
     }
 
-    /** Removes the mark of an edit, because an equal one can be rejected later without a control that shows it. */
-    forget(edit: UnsentEdit): void {
-        this.#edits.delete(keyOf(edit));
+    /** Returns the mark of an edit and removes it, because an equal one can be rejected later without a control that shows it. */
+    take(edit: UnsentEdit): Shown | undefined {
+        return this.#edits.get(keyOf(edit))?.shift();
     }
 }
 

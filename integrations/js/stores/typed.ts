@@ -2,6 +2,9 @@
 
 import type { Unsubscribe } from "./store.js";
 
+/** Names the text that explains a returned value. Without one, its field was changed or removed. */
+export type Cause = "reasonEarlyInput" | "reasonPageEnded" | "reasonFormEnded" | "reasonOvertaken";
+
 /** A value that the user has entered, that is not in the document, and that no control shows any more. */
 export interface ReturnedValue {
     /** The name of its field. */
@@ -11,6 +14,8 @@ export interface ReturnedValue {
     readonly text: string;
     /** If it was chosen, the texts of its options. `text` then has their values. */
     readonly words?: string | undefined;
+    /** Not API. */
+    readonly cause?: Cause | undefined;
     /** Not API. Whether it returns to its control when a dialog opens. */
     readonly awaitsDialog?: boolean;
     /** Removes it from the list and from the device. */

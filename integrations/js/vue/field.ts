@@ -10,7 +10,7 @@ export interface FieldModel<T = unknown> extends BoundField<T | undefined> {
 }
 
 /**
- * Binds one field of a tree node or a map, for a component such as those of Vuetify. Give the component no `name`, and set `userOnly`.
+ * Binds one field of a tree node or a map, for a component such as those of Vuetify. Give the component no `name`.
  * While there are no options, the field is empty and disabled. A `SharedString` needs `useInput` instead.
  *
  * On a number input, `v-model` erases a typo when the user leaves it, so use `:value` and `@input` with `setValue` there.

@@ -47,7 +47,7 @@ const editor = new Editor({
     editorProps: { attributes: { "role": "textbox", "aria-label": "Text", "aria-multiline": "true" } },
 });
 byId("editor").prepend(toolbarOf(editor));
-const form = bindForm(byId("terms"), { container, value: terms.viewWith(configurations.terms).root, comments: onFields, careful: true });
+const form = bindForm(byId("terms"), { container, value: terms.viewWith(configurations.terms).root, comments: onFields });
 
 Object.assign(document.querySelector("thalweg-status")!, { container, titleOf });
 document.querySelector("thalweg-people")!.container = container;

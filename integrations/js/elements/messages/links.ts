@@ -1,6 +1,8 @@
-// Why a RowLink rejects an edit. Each stands for some of the sentences in ../link-reasons.ts.
+// Why a RowLink rejects an edit. A rejection has the name of its text as its key.
 
 export const en = {
+    linkForbidden: "You do not have permission for this.",
+    linkInvalid: "The value is not valid.",
     linkNotSaved: "This change could not be saved.",
     linkTooLong: "This value is too long.",
     linkOutOfRange: "This value is out of range.",
@@ -26,6 +28,8 @@ export const en = {
 };
 
 export const de: typeof en = {
+    linkForbidden: "Dafür fehlt Ihnen die Berechtigung.",
+    linkInvalid: "Der Wert ist ungültig.",
     linkNotSaved: "Diese Änderung konnte nicht gespeichert werden.",
     linkTooLong: "Dieser Wert ist zu lang.",
     linkOutOfRange: "Dieser Wert ist zu groß oder zu klein.",

@@ -3,6 +3,7 @@ import { afterPress, isPressed, watchPresses } from "../../forms/press.js";
 import { isOversized } from "../../internal/oversized.js";
 import { isTemporary } from "../../stores/cache.js";
 import { outdatedForms } from "../../stores/outdated.js";
+import { displaysOf } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import { page, workOf } from "../../stores/work.js";
@@ -199,7 +200,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
         if (unsaved || !idle) {
             return ["saving", uploading ? texts.statusUploading : texts.statusSaving];
         }
-        if (main && outdatedForms.has(main.work.link)) {
+        if (main && (outdatedForms.has(main.work.link) || displaysOf(main.work.link).hasOtherFormat?.())) {
             return ["closed", texts.statusReload];
         }
         if (failed) {

@@ -17,7 +17,7 @@ export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Mes
     const closed = (isMain || work.has("stranded")) && closedNotice(status, texts, container);
     const hasProblems = isMain || !work.closed || work.has("returned", "unsendable", "replaced", "file", "values");
     const files = work.items("file").map(({ file }) => ({ text: "", file }));
-    const comments = work.shown ? [] : work.items("comment");
+    const comments = work.shown && !work.closed ? [] : work.items("comment");
     return [
         // Edits that the store keeps are sent after the next login.
         closed && !isMain ? { ...closed, reload: false, ...!closed.kept && { dismiss: () => work.dismissEdits() } } : closed || quotaNotice(status, texts),
@@ -28,7 +28,7 @@ export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Mes
         comments.length > 0 && {
             key: "comments",
             title: texts.noticeCommentUnsent,
-            text: texts.noticeOpenToSend,
+            text: work.shown ? "" : texts.noticeOpenToSend,
             words: comments.map(({ text }) => ({ text })),
             discard: () => comments.forEach(({ discard }) => discard()),
         },

@@ -2,15 +2,17 @@
 
 import { hasStore } from "../../forms/kept.js";
 import type { Problem } from "../../forms/options.js";
+import { originOf } from "../../forms/origin.js";
+import { INVALID_ROW, LATE_WRITE, violationsOf } from "../../forms/problems.js";
 import { outdatedForms } from "../../stores/outdated.js";
 import { displaysOf, type Shown } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
+import type { ReturnedValue } from "../../stores/typed.js";
 import { pageChanged, workOf } from "../../stores/work.js";
 import type { Container, RejectedEdit, ReturnedWork } from "../../thalweg.js";
-import { linkReason, needsReload } from "../link-reasons.js";
 import type { Messages } from "../messages/index.js";
-import { plainReason, reasonKeyOf } from "../reasons.js";
+import { linkReason, plainReason, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
 import { unsavedWords } from "./forms.js";
 import type { Notice } from "./notices.js";
@@ -21,8 +23,6 @@ import { wordsOf, type Work } from "./words.js";
 const REPORTED_ATTEMPTS = 3;
 /* Pages may be deployed before their backend. After this time, the backend may as well have been rolled back. */
 const DEPLOYMENT_MILLIS = 60_000;
-/* The beginning of Reasons.laterRelease. */
-const LATER_RELEASE = "The edit was made with release ";
 
 /* These outlast an element, and work also outlasts a container. */
 const inControls = new WeakMap<ReturnedWork, { readonly marks: readonly (Shown | undefined)[]; readonly rest: Work }>();
@@ -37,7 +37,7 @@ export function closingText({ status, reason }: NonNullable<Status["closed"]>, t
     // The starter words this for users if a linked row is missing or unreadable.
     const row = status === 403 && /This record .+/.exec(reason);
     if (row) {
-        return linkReason(row[0], texts) ?? `${row[0]}.`;
+        return linkReason({ reason: row[0] }, texts) ?? `${row[0]}.`;
     }
     // Deleting a document also revokes its tokens, so the status does not tell which has happened.
     return status === 403 || status === 404 ? texts.reasonNoAccess
@@ -85,8 +85,8 @@ class Problems {
     #arrived: RejectedEdit[] = [];
     /* The reasons of the rejections that no control shows, until they are dismissed. */
     readonly #rejected = new Set<string>();
-    /* The codes by reason, because returned work has none. */
-    readonly #codes = new Map<string, string | undefined>();
+    /* The rejections by their reasons, because returned work has neither a code nor a key. */
+    readonly #known = new Map<string, Problem>();
     #work: readonly ReturnedWork[] = [];
     /* The pending edits while the user may not edit, and so cannot add any. */
     #blocked: Work | undefined;
@@ -104,7 +104,8 @@ class Problems {
             displaysOf(container).addStatus(),
             container.onRejectedEdit((rejected) => {
                 this.#arrived.push(rejected);
-                this.#codes.set(rejected.reason, rejected.code);
+                const { edits: _edits, field: _field, ...problem } = rejected;
+                this.#known.set(rejected.reason, problem);
                 changed();
             }),
             container.on("reconnectScheduled", ({ reason }) => {
@@ -124,11 +125,13 @@ class Problems {
         const displays = displaysOf(container);
         this.#uploadDismissed &&= full !== undefined;
         this.#suspended &&= connectionState === "disconnected" || connectionState === "connecting";
-        this.#watchRelease(deferred?.reason.startsWith(LATER_RELEASE) === true);
+        this.#watchRelease(deferred !== undefined && reasonKeyOf(deferred) === "reasonEarlierRelease");
         // A draft is read-only while it is being merged.
         this.#blocked = readOnly && dirty && connectionState !== "closed" && !("merge" in container)
             ? this.#blocked ?? { document: container, edits: container.unsentEdits } : undefined;
-        for (const rejected of this.#arrived.splice(0).filter(({ edits }) => !edits.some((edit) => displays.shown(edit)))) {
+        // A late write is shown as returned work, unless a form takes that over.
+        const isUnshown = ({ edits, code }: RejectedEdit) => code !== LATE_WRITE && !edits.some((edit) => displays.shown(edit));
+        for (const rejected of this.#arrived.splice(0).filter(isUnshown)) {
             if (reasonKeyOf(rejected)) {
                 console.warn(`Thalweg: ${rejected.reason}`);
             }
@@ -159,13 +162,13 @@ class Problems {
     notices(status: Status, texts: Messages, describe: StatusProperties["describe"]): (Notice | false)[] {
         const { returnedValues = [], replaced, full } = status;
         const explain = (problem: Problem) => {
-            const reason = plainReason(problem, texts);
+            const reason = problem.code === INVALID_ROW ? this.#invalidRow(problem, texts) : plainReason(problem, texts);
             return describe?.({ ...problem, reason }) ?? reason;
         };
         return [
             this.#suspended && { key: "suspended", title: texts.statusOffline, text: texts.reasonSuspended, words: [] },
             // A form that is blocked has this notice already.
-            !outdatedForms.has(this.container) && [...this.#codes.keys()].some(needsReload)
+            !outdatedForms.has(this.container) && this.#needsReload()
                 && { key: "outdated", title: texts.noticeFormChanged, text: texts.reasonFormChanged, words: [], reload: true },
             this.#waiting(status, texts),
             this.#unsendable(replaced, texts),
@@ -177,15 +180,40 @@ class Problems {
                 dismiss: () => (this.#uploadDismissed = true),
             },
             ...this.#returned(texts, explain),
-            returnedValues.length > 0 && {
-                key: "values",
-                title: texts.noticeNotSaved,
-                text: !workOf(this.container).shown ? texts.reasonLeft
-                    : returnedValues.every(({ awaitsDialog }) => awaitsDialog) ? texts.reasonDialogClosed : texts.reasonFieldChanged,
-                words: returnedValues.map(({ name, label, text, words }) => ({ label: label ?? inWords(name), text: words ?? text })),
-                dismiss: () => returnedValues.forEach((value) => value.dismiss()),
-            },
+            ...this.#values(returnedValues, texts),
         ];
+    }
+
+    #needsReload(): boolean {
+        return displaysOf(this.container).hasOtherFormat?.() === true || [...this.#known.values()].some((each) => reasonKeyOf(each) === "reasonFormChanged");
+    }
+
+    #invalidRow(problem: Problem, texts: Messages): string {
+        const violations = violationsOf(problem).map(({ path, reason }) => (path === "" ? reason : `${this.#labelOf(path)}: ${reason}`));
+        // Only the sentence names an attribute that the form lacks.
+        return `${texts.reasonInvalidRow} ${violationsOf(problem).every(({ path }) => path !== "") ? violations.join("; ") : problem.reason}`;
+    }
+
+    #labelOf(path: string): string {
+        const name = path.replaceAll(/\.\d+(?=\.)/g, "");
+        const [controls] = Object.keys(this.container.initialObjects).flatMap((part) => displaysOf(this.container).controlsOf?.(part, name) ?? []);
+        return controls && originOf(controls).label || inWords(name);
+    }
+
+    /* Returns one notice for each cause. */
+    #values(values: readonly ReturnedValue[], texts: Messages): Notice[] {
+        const isLeft = !workOf(this.container).shown;
+        const causeOf = ({ awaitsDialog, cause }: ReturnedValue) => (isLeft ? "reasonLeft" : awaitsDialog ? "reasonDialogClosed" : cause ?? "reasonFieldChanged");
+        return [...new Set(values.map(causeOf))].map((cause) => {
+            const own = values.filter((each) => causeOf(each) === cause);
+            return {
+                key: `values ${cause}`,
+                title: texts.noticeNotSaved,
+                text: texts[cause],
+                words: own.map(({ name, label, text, words }) => ({ label: label ?? inWords(name), text: words ?? text })),
+                dismiss: () => own.forEach((value) => value.dismiss()),
+            };
+        });
     }
 
     /* A store has the edits that a replacement has left out, too, and also those of closed tabs. */
@@ -224,10 +252,12 @@ class Problems {
 
     /* Returns one notice for each reason, however many rejections and pieces of work have it. */
     #returned(texts: Messages, explain: (problem: Problem) => string): Notice[] {
-        const textOf = (reason: string) => explain({ reason, code: this.#codes.get(reason) });
+        const textOf = (reason: string) => explain(this.#known.get(reason) ?? { reason });
         const groups = new Map<string, { reasons: Set<string>; work: ReturnedWork[] }>();
         const add = (reasons: readonly string[], ...work: ReturnedWork[]) => {
-            const text = [...new Set(reasons.map(textOf))].join("\n");
+            // An edit that has only needed a rejected one has the same cause.
+            const causes = reasons.filter((reason) => reasonKeyOf({ reason }) !== "reasonDependent");
+            const text = [...new Set((causes.length > 0 ? causes : reasons).map(textOf))].join("\n");
             const group = groups.get(text) ?? groups.set(text, { reasons: new Set(), work: [] }).get(text)!;
             reasons.forEach((reason) => group.reasons.add(reason));
             group.work.push(...work);
@@ -259,8 +289,7 @@ class Problems {
     #split(work: ReturnedWork) {
         if (!inControls.has(work)) {
             const displays = displaysOf(this.container);
-            const marks = work.edits.map((edit) => displays.shown(edit));
-            work.edits.forEach((edit) => displays.forget(edit));
+            const marks = work.edits.map((edit) => displays.take(edit));
             inControls.set(work, { marks, rest: { document: work.document, edits: work.edits.filter((_, i) => !marks[i]?.withWork) } });
         }
         return inControls.get(work)!;

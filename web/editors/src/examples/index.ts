@@ -30,7 +30,7 @@ function form(container: Writer["container"]): HTMLElement {
         element("div", {}, element("label", {}, label, element("input", { required: "", ...attributes })));
     const created = element("form", { class: "order" },
         field("Sandbags", { name: "sandbags", type: "number", min: "1" }), field("Depot", { name: "depot" }));
-    bindForm(created, { value: container.initialObjects.order, container, careful: true });
+    bindForm(created, { value: container.initialObjects.order, container });
     return created;
 }
 

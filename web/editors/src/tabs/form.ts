@@ -38,7 +38,7 @@ function form({ container }: Client<typeof SCHEMA>): Content {
         field("Urgent", element("input", { name: "urgent", type: "checkbox" })),
         field("Notes", element("textarea", { name: "notes", rows: "2" })));
     controls.onsubmit = (event) => event.preventDefault();
-    bindForm(controls, { value: request, container, careful: true });
+    bindForm(controls, { value: request, container });
     return { elements: [controls], state: () => JSON.stringify([...FIELDS.map((name) => request.get(name)), notes.getText()]) };
 }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The slips of hurried users, and the option {@code careful}. Ada has a German browser and an English page. */
+/** The slips of hurried users. Ada has a German browser and an English page. */
 @Tag("interop")
 class CarefulFormsIT extends OrderForms {
     private static final String ARTICLES = "order.lines.map(line => line.article).join()";

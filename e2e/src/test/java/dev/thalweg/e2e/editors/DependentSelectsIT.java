@@ -27,7 +27,7 @@ class DependentSelectsIT extends SavingForms {
                     window.offer = (...cities) => form.elements.city.replaceChildren(...cities.map((each) => new Option(each)));
                     window.report = () => form.elements.city.dispatchEvent(new Event("change"));
                     new Function(script)();
-                    bindForm(form, { container, value: order, careful: true });
+                    bindForm(form, { container, value: order });
                 }""", new String[] {"""
                 <form><select name="country" id="country" data-name="title">
                 <option>Germany</option><option>Italy</option></select>
@@ -164,7 +164,7 @@ class DependentSelectsIT extends SavingForms {
                 () => {
                     const form = document.body.appendChild(document.createElement("form"));
                     form.innerHTML = "<select name=city id=city data-name=address.city><option>Ulm</select>";
-                    bindForm(form, { container, value: order, careful: true });
+                    bindForm(form, { container, value: order });
                 }""");
         ada.locator("#urgent").click();
         editElsewhere("order.title = 'Italy'");

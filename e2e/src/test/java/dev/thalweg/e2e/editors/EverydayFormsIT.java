@@ -40,14 +40,13 @@ class EverydayFormsIT extends OrderForms {
 
     @ParameterizedTest
     @ValueSource(strings = {"plain", "material"})
-    void aHiddenPageWritesAValidValueAndKeepsItsSpelling(String page) throws IOException {
+    void aHiddenPageKeepsAHalfTypedValueWithoutWritingIt(String page) throws IOException {
         Page ada = open(page, "Ada", Scopes.ALL);
         Locator budget = ada.getByLabel("Budget");
         Locator bobs = control(open("plain", "Bob", Scopes.ALL), "budget");
         List.of("1", ",", "5", "ArrowLeft").forEach(budget::press);
         switchTabsAndReturn(ada);
-        assertThat(bobs).hasValue("1.5");
-        assertThat(ada.locator("#status")).hasText("connected");
+        assertThat(ada.locator("#status")).hasText("saving");
         ada.keyboard().type("0");
         assertThat(budget).hasValue("1,05");
         List.of("Control+z", "Control+z").forEach(budget::press);
@@ -57,6 +56,7 @@ class EverydayFormsIT extends OrderForms {
         switchTabsAndReturn(ada);
         budget.press("Backspace");
         switchTabsAndReturn(ada);
+        budget.press("Enter");
         assertThat(bobs).hasValue("7");
         enter(bobs, "8");
         assertThat(budget).hasValue("8");
@@ -66,7 +66,7 @@ class EverydayFormsIT extends OrderForms {
         switchTabsAndReturn(ada);
         enter(budget, "9");
         assertThat(bobs).hasValue("9");
-        assertEquals("[1.5, 7, 8, 5001, 9]", SENT.toString());
+        assertEquals("[7, 8, 5001, 9]", SENT.toString());
     }
 
     @Test
@@ -76,13 +76,15 @@ class EverydayFormsIT extends OrderForms {
         type(control(ada, "budget"), "12");
         ada.evaluate("dispatchEvent(new Event('blur'))");
         enter(control(open("plain", "Bob", Scopes.ALL), "budget"), "40");
-        assertThat(ada.getByText("not saved yet")).isVisible();
+        ada.waitForFunction("order.budget === '40'");
 
         ada.locator("#status").click();
+        assertThat(ada.getByText("changed to “40”")).isVisible();
         control(ada, "due").pressSequentially("0315203");
         ada.reload();
 
-        assertThat(ada.locator(".thalweg-returned")).hasText("This was not saved: 12 (Budget) Dismiss");
+        assertThat(ada.getByText("changed to “40”")).isVisible();
+        assertThat(control(ada, "budget")).hasValue("12");
         assertThat(control(ada, "due")).hasValue("0203-03-15");
         assertEquals("[40]", SENT.toString());
     }
@@ -93,8 +95,8 @@ class EverydayFormsIT extends OrderForms {
         ada.evaluate(BIND_EXTRAS, """
                 <input name="revealed" type="password"> <input name="replaced" type="password">
                 <input name="hinted" autocomplete="current-password"> <input name="message" data-unbound>
-                <input name="card" autocomplete="billing cc-number" pattern="[0-9]+">
-                <input name="code" autocomplete="one-time-code" pattern="[0-9]+">
+                <input name="card" autocomplete="billing cc-number" pattern="[0-9]+" data-thalweg-bound>
+                <input name="code" autocomplete="one-time-code" pattern="[0-9]+" data-thalweg-bound>
                 <input name="zip" pattern="[0-9]+"> <input name="title"> <button type="reset">Reset</button>""");
         control(ada, "revealed").evaluate("input => input.type = 'text'");
         control(ada, "replaced").evaluate("input => input.outerHTML = '<input name=replaced>'");
@@ -119,7 +121,7 @@ class EverydayFormsIT extends OrderForms {
         Page ada = open("plain", "Ada", Scopes.ALL);
         ada.evaluate(BIND_EXTRAS, "<input name=en inputmode=decimal> <input name=de inputmode=decimal lang=de>");
         Map.of("en", Map.of("12,50", "12.50", "1.250", "1.250", "1,2505", "1.2505", "－１２．５", "-12.5"),
-                "de", Map.of("12.5", "12.5", "0.125", "0.125", "1,250", "1.250", "３，５", "3.5"))
+                "de", Map.of("12.5", "12.5", "0.125", "0.125", "1,2500", "1.2500", "３，５", "3.5"))
                 .forEach((language, numbers) -> numbers.forEach((typed, stored) -> {
                     enter(control(ada, language), typed);
                     assertEquals(stored, ada.evaluate("key => extras.get(key)", language));
@@ -128,7 +130,7 @@ class EverydayFormsIT extends OrderForms {
         enter(control(ada, "en"), "1,250");
         enter(control(ada, "de"), "1.25,5");
         assertThat(ada.locator(".thalweg-error")).hasText(
-                new String[] {"1,250 can mean 1250 or 1.250. Enter one of these.", "Enter a number such as 1234,5."});
+                new String[] {"1,250 can mean 1250 or 1.25.", "Enter a number such as 1234,5."});
     }
 
     @ParameterizedTest
@@ -161,10 +163,11 @@ class EverydayFormsIT extends OrderForms {
 
         awaitStored(order -> order.lines().getLast().article(), "jigsaw");
         awaitStored(order -> order.budget().orElse(null) + " " + order.urgent() + " " + order.accepted(),
-                Map.of("current", "null false [CARD, INVOICE]", "outdated", "6 false []", "revisited", "5 true [CARD]")
+                Map.of("current", "null false [CARD, INVOICE]", "outdated", "6 false [INVOICE]", "revisited",
+                        "5 true [CARD]")
                         .get(page));
         assertThat(ada.locator(".thalweg-returned q"))
-                .hasText(page.equals("current") ? new String[] {"adze"} : new String[] {"CARD INVOICE", "adze"});
+                .hasText(page.equals("revisited") ? new String[] {"CARD INVOICE", "adze"} : new String[] {"adze"});
         assertThat(ada.getByText("not saved yet")).hasCount(page.equals("current") ? 0 : 1);
         assertThat(control(ada, "article").first()).hasValue("file");
         assertThat(control(ada, "article")).hasCount(2);

@@ -57,7 +57,6 @@ final class FormUser implements AutoCloseable {
     private boolean warned;
     private boolean hasStore;
     boolean online = true;
-    boolean isCareful;
     /** Whether the fields above the list have a Save button. */
     boolean hasSave;
     /** Whether the service may lack keys of the shared notes. A lock, or a reload without a store, would return or drop them. */

@@ -185,7 +185,8 @@ class FormsIT extends OrderForms {
 
         type(control(ada, "title"), "Left behind");
         ada.evaluate("() => unbind()");
-        awaitStored(Order::title, "Left behind");
+        ada.waitForFunction("statusStore(container).get().returnedValues[0]?.text === 'Left behind'");
+        assertEquals("Tools", ada.evaluate("order.title"));
     }
 
     @Test
@@ -268,9 +269,10 @@ class FormsIT extends OrderForms {
         type(control(ada, "title"), "Left in a hurry");
         ada.reload();
         assertEquals(List.of("beforeunload"), dialogs);
-        awaitStored(Order::title, "Left in a hurry");
+        assertThat(control(ada, "title")).hasValue("Left in a hurry");
+        assertEquals("Tools", ada.evaluate("order.title"));
         assertThat(control(ada, "budget")).hasValue("125x");
-        assertThat(ada.locator("[role=alert]")).hasText("This value is not saved yet. Please check it.");
+        assertThat(ada.getByText("This value is not saved yet. Please check it.")).hasCount(2);
         assertEquals(List.of(), SENT);
     }
 
@@ -464,7 +466,7 @@ class FormsIT extends OrderForms {
         assertThat(control(ada, "address.city")).hasValue("Ulm");
         assertThat(control(ada, "address.city")).isDisabled();
 
-        enter(control(bob, "rate"), "1.250");
+        enter(control(bob, "rate"), "1.25,5");
         assertThat(bob.locator("[data-error-for]")).hasText("Keine Zahl");
         enter(control(bob, "rate"), "0,10");
         enter(control(bob, "floor"), "-2");

@@ -212,16 +212,14 @@ class FormsRandomIT {
                 boolean withStore = random.nextInt(3) > 0;
                 String token = new TokenIssuer(TENANT, KEY).sign(id,
                         JsonObject.of("id", JsonValue.of(user.name), "name", JsonValue.of(user.name)), Scopes.ALL);
-                // Even a single seed must reach a repetition.
-                user.isCareful = random.nextBoolean() || seed == 0 && user == users.getFirst();
                 user.hasSave = user == users.getFirst() ? seed % 5 == 2 : seed % 2 == 0;
-                String options = (user.isCareful ? "&careful" : "") + (user.hasSave ? "&save" : "");
+                String options = user.hasSave ? "&save" : "";
                 steps.add(user.name + " opens " + page + options + (withStore ? " with a store" : ""));
                 user.open(pages.address("/" + page + "/index.html?id=" + id + "&token=" + token + options), withStore,
                         accepted, finished);
                 user.awaitRights(false);
             }
-            users.stream().filter(user -> user.isCareful || user.hasSave).forEach(this::savePair);
+            users.forEach(this::savePair);
             for (int i = 0; i < STEPS; i++) {
                 FormUser user = users.get(random.nextInt(2));
                 user.lookPastNotice();
@@ -243,7 +241,7 @@ class FormsRandomIT {
             saveOrCancel(user);
         } else if ((choice < 14 || choice < 30 && user.view.inDraft()) && user.online) {
             draft(user);
-        } else if (choice < 30 && user.isCareful) {
+        } else if (choice < 30) {
             goOnToNextRow(user);
         } else if (choice < 68) {
             replace(user, key -> isText(key) && (!user.hasSave || choice % 2 == 0 || user.waitsForSave(key)), true);
@@ -398,7 +396,7 @@ class FormsRandomIT {
 
     /**
      * Replaces the count of a row, and goes on with Tab to the next article, or from the last row to the input below the list.
-     * Meanwhile the other user changes the list. Only a careful form asks before these keys change another row.
+     * Meanwhile the other user changes the list. The form asks before these keys change another row.
      */
     private void goOnToNextRow(FormUser user) {
         Element control = pick(user.lookPastNotice().controls().stream()

@@ -42,6 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,6 +62,12 @@ abstract class OrderForms {
     static final String MISMATCH = "The title does not match";
     /** A title with which the rule rejects an order without lines. */
     static final String NEEDS_LINES = "Not empty";
+    /** An article that the rule rejects, like a unique column. */
+    static final String USED = "used";
+    static final String IN_USE = "Already in use";
+    /** A title or city that only the backend can store. The rule then rejects each edit that leaves it, like a link. */
+    static final String INVALID = "?";
+    static final String VIOLATION = "is unknown";
     static final String EDITOR = "data-thalweg-editor";
     static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -146,6 +153,14 @@ abstract class OrderForms {
             MISMATCHES.add(order.title() + "/" + order.address().city());
             edit.reject("title", "row-invalid-value", MISMATCH);
         }
+        IntStream.range(0, lines.size()).filter(index -> lines.get(index).article().startsWith(USED))
+                .forEach(index -> edit.reject("lines." + index + ".article", IN_USE));
+        List<String> violations = Stream.of(order.address().city().equals(INVALID) ? "address.city" : "",
+                order.title().equals(INVALID) ? "title" : "").filter(name -> !name.isEmpty())
+                .map(name -> name + ": " + VIOLATION).toList();
+        if (!violations.isEmpty() && !edit.userId().equals("backend")) {
+            edit.reject(null, "row-invalid", String.join("; ", violations));
+        }
         if (lines.isEmpty() && order.title().equals(NEEDS_LINES)) {
             edit.reject("At least one line");
         }
@@ -208,7 +223,7 @@ abstract class OrderForms {
     }
 
     <T> void awaitStored(Function<Order, T> read, T expected) {
-        await().atMost(Duration.ofMinutes(1)).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10))
+        await().atMost(Duration.ofSeconds(20)).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10))
                 .untilAsserted(() -> assertEquals(expected,
                         backend.<T>read(parts -> read.apply(parts.order().root().value()))));
     }

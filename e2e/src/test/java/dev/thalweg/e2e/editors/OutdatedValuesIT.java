@@ -253,16 +253,17 @@ class OutdatedValuesIT extends OrderForms {
         ada.waitForFunction("([key, value]) => String(extras.get(key)) === value", List.of("1-" + type, other));
 
         ada.keyboard().type(rest + "\n");
+        assertThat(control(ada, type)).hasAttribute("aria-invalid", "true");
+        ada.keyboard().press("Enter");
 
         assertThat(control(bob, type)).hasValue(expected);
     }
 
     @ParameterizedTest
-    @CsvSource({"date, 2025-03-04, 2020-01-01, Backspace, 2025-03-04",
-        "email, a@b.example, c@d.example, Control+a x @, a@b.example",
-        "email, a@b.example, '', End s, a@b.examples"})
-    void aTypedValueIsCheckedAsItWasBeforeTheNextRecordAppeared(String type, String first, String next, String keys,
-            String stored) throws IOException {
+    @CsvSource({"date, 2025-03-04, 2020-01-01, Backspace", "email, a@b.example, c@d.example, Control+a x @",
+        "email, a@b.example, '', End s"})
+    void aTypedValueIsNotWrittenWhenTheNextRecordAppears(String type, String first, String next, String keys)
+            throws IOException {
         Page ada = open("records", "Ada", Scopes.ALL);
         ada.evaluate("([type, ...values]) => values.forEach((value, i) => extras.set(`${i + 1}-${type}`, value))",
                 List.of(type, first, next));
@@ -273,7 +274,7 @@ class OutdatedValuesIT extends OrderForms {
 
         assertThat(control(ada, type)).hasValue(next);
         assertThat(ada.locator("#status")).hasText("connected");
-        assertEquals(stored, ada.evaluate("key => extras.get(key)", "1-" + type));
+        assertEquals(first, ada.evaluate("key => extras.get(key)", "1-" + type));
     }
 
     @Test

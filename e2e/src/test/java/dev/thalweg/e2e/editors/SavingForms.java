@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A careful form with the HTML that a test gives it. */
+/** A form with the HTML that a test gives it. */
 abstract class SavingForms extends OrderForms {
     static final String FIELDS = """
             <input name="title" aria-label="Title"> <input name="address.city" aria-label="City">

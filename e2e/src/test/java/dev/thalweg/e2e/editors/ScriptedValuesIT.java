@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Scripts assign values to the controls of a careful form, without an event. */
+/** Scripts assign values to the controls of a form, without an event. */
 @Tag("interop")
 class ScriptedValuesIT extends SavingForms {
     @BeforeEach
@@ -120,7 +120,7 @@ class ScriptedValuesIT extends SavingForms {
                 }""");
         type(field("address.city"), "U-lm");
         ada.keyboard().press("Tab");
-        ada.evaluate("void bindForm(document.forms[0], { container, value: order, careful: true })");
+        ada.evaluate("void bindForm(document.forms[0], { container, value: order })");
 
         assertNothingIsMarked();
         assertThat(field("title")).hasValue("(To) ols");

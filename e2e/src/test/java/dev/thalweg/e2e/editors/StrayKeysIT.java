@@ -41,7 +41,7 @@ class StrayKeysIT extends OrderForms {
         ada.keyboard().press("ArrowLeft");
         arrive("theirs.title = 'Old Tools for Ulm'", control(ada, "title"), "Old Tools for Ulm");
         keys("-set\n");
-        // She may have meant the earlier title, so the careful form asks.
+        // She may have meant the earlier title, so the form asks.
         assertEquals("Old Tools for Ulm", ada.evaluate("order.title"));
         keys("\n");
         awaitStored(Order::title, "Old Tool-sets for Ulm");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The option {@code userOnly} ignores what components report by themselves, and nothing that the user enters. */
+/** By default, a field ignores what components report by themselves, and nothing that the user enters. */
 @Tag("interop")
 class UserOnlyIT extends OrderForms {
     private Page ada;

@@ -101,7 +101,7 @@ class WaitingValuesIT extends OrderForms {
         assertThat(control(ada, "delivery.days")).hasValue("3");
 
         control(ada, "delivery.priority").first().press("Tab");
-        control(ada, "delivery.pays").first().press("Tab");
+        ada.locator("[name='delivery.pays'] ~ .thalweg-answers button").first().click();
 
         awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2", Optional.of(Priority.HIGH),
                 Optional.of(List.of(Payment.INVOICE, Payment.CARD)))));
@@ -179,6 +179,8 @@ class WaitingValuesIT extends OrderForms {
         awaitStored(Order::urgent, false);
         assertThat(control(ada, "title")).hasValue("Old");
         control(ada, "title").press("Enter");
+        assertThat(ada.getByText("changed to “New”")).isVisible();
+        control(ada, "title").press("Enter");
         awaitStored(Order::title, "Old");
     }
 
@@ -213,9 +215,10 @@ class WaitingValuesIT extends OrderForms {
         assertThat(control(ada, "title")).isFocused();
         assertThat(control(bob, "title")).isEnabled();
         enter(control(bob, "title"), "New");
-        assertThat(ada.getByText("not saved yet")).isVisible();
+        ada.waitForFunction("order.title === 'New'");
 
         ada.keyboard().press("Tab");
+        assertThat(ada.getByText("changed to “New”")).isVisible();
 
         awaitTitleAfterAnotherEdit(ada, "New");
         assertThat(control(ada, "title")).hasValue("Old");

@@ -178,7 +178,9 @@ class ApprovalSampleIT {
         assertThat(response.headerValue("cache-control")).contains("no-store");
         assertThat(early.getByLabel("Title", EXACT)).hasValue("Survey kit <2031>");
         assertThat(early.locator("#reason")).hasValue(REASON);
-        early.getByLabel("Needed by", EXACT).clear();
+        // Playwright would clear a date as a script does.
+        early.getByLabel("Needed by", EXACT).focus();
+        List.of("Backspace", "Tab", "Backspace", "Tab", "Backspace").forEach(early.keyboard()::press);
         early.locator("#reason").fill(REASON + " It is urgent.");
         early.getByLabel("Article", EXACT).nth(1).fill("Staff");
 
