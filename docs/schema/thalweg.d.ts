@@ -757,6 +757,8 @@ export interface FeedPoll {
   pause?: number;
   /** Whether the consumer stops. */
   release?: boolean;
+  /** When the consumer has started, in milliseconds since 1970. A new feed stores it. */
+  started?: number;
 }
 
 /** Documents whose last change has not been handled, by id. */
@@ -769,6 +771,8 @@ export interface FeedPage {
   next?: string;
   /** The number of all such documents; only on the first page. */
   backlog?: number;
+  /** That of the first poll of the feed, or 0. */
+  started?: number;
 }
 
 /** What has happened to a document. */

@@ -80,14 +80,16 @@ final class EditReplay {
     private final KeptStates states;
     private final KeptStates.Key key;
     private final EditFollower follower;
+    private final Instant since;
     private final DocumentService service;
 
     EditReplay(JvmPlatform platform, ClientSettings settings, KeptStates states, String projection,
-            EditFollower follower, String documentId) {
+            EditFollower follower, String documentId, Instant firstStart) {
         this.platform = platform;
         this.settings = settings;
         this.states = states;
         this.follower = follower;
+        since = follower.since(firstStart);
         key = new KeptStates.Key(settings.endpoint(), documentId, NO_SCHEMA, projection);
         service = platform.runAndWait(
                 () -> settings.services(platform.strict(), settings.endpoint()).service().open(documentId));
@@ -162,7 +164,8 @@ final class EditReplay {
         }
         EditFollower.Source source = new EditFollower.Source(settings.tenantId(), settings.addedTenant(),
                 key.documentId(), Instant.ofEpochMilli((long) created));
-        return new Followed(replica, follower, follower.start(source, replica.container(), point, gap), created,
+        Instant missed = !gap ? Instant.MAX : since.isAfter(source.created()) ? since : source.created();
+        return new Followed(replica, follower, follower.start(source, replica.container(), point, missed), created,
                 naming, latest);
     }
 
@@ -198,7 +201,7 @@ final class EditReplay {
             Author user = Author.read(Authors.user(member == null ? JsonObject.EMPTY : member.client().user()));
             boolean restores = member != null && HistorySource.RESTORE.equals(member.client().type());
             followed.document.edited(new StoredEdit(message.sequenceNumber(), time, user, changes),
-                    !restores && !time.isBefore(follower.since()));
+                    !restores && !time.isBefore(since));
         }
         return true;
     }
@@ -237,11 +240,11 @@ final class EditReplay {
 
     /* Returns the last point before the edits that count, or 0 if that has been deleted. */
     private int pointBeforeSince(double created) throws Exception {
-        if (!follower.since().isAfter(Instant.ofEpochMilli((long) created))) {
+        if (!since.isAfter(Instant.ofEpochMilli((long) created))) {
             return 0;
         }
         try {
-            return HistoryJson.point(history(HistoryRequest.POINT, "time", follower.since().toEpochMilli() - 1.0),
+            return HistoryJson.point(history(HistoryRequest.POINT, "time", since.toEpochMilli() - 1.0),
                     "sequenceNumber");
         } catch (ServiceException e) {
             if (e.failure().code() == GONE || e.failure().code() == 400) {

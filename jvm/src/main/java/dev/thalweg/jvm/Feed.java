@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.FeedReader;
 import dev.thalweg.jvm.internal.ManagementRequest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -20,6 +21,7 @@ final class Feed implements FeedReader {
     private final String name;
     private final long pauseMillis;
     private final String consumer = UUID.randomUUID().toString();
+    private final long started = System.currentTimeMillis();
 
     /** @param pauseMillis for how long a document must have been unchanged to be listed */
     Feed(DocumentManager manager, String name, long pauseMillis) {
@@ -46,7 +48,7 @@ final class Feed implements FeedReader {
     @Override
     public CompletableFuture<Page> poll(List<Entry> handled, String after, boolean release) {
         JsonObject body = JsonObject.builder().put("consumer", consumer).put("after", after)
-                .put("pause", pauseMillis).put("release", release)
+                .put("pause", pauseMillis).put("release", release).put("started", started)
                 .put("handled", new JsonArray(handled.stream().map(Feed::toJson).toList())).build();
         return manager.ofTenant(ManagementRequest.POLL_FEED, name, body, Feed::read);
     }
@@ -64,6 +66,7 @@ final class Feed implements FeedReader {
                     entry.integer("sequenceNumber", 0, Integer.MAX_VALUE)));
         }
         return new Page(json.optionalBool("active", false), entries, json.optionalString("next"),
-                json.has("backlog") ? (long) json.number("backlog") : -1);
+                json.has("backlog") ? (long) json.number("backlog") : -1,
+                Instant.ofEpochMilli(json.has("started") ? (long) json.number("started") : 0));
     }
 }

@@ -10,6 +10,7 @@ import dev.thalweg.jvm.internal.FeedReader.Page;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.jvm.internal.ObservedCall;
 import dev.thalweg.jvm.internal.SafeLog;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -73,6 +74,7 @@ public final class RunningProjection implements AutoCloseable {
     private final LongAdder failures = new LongAdder();
     private volatile long activeUntil;
     private volatile long backlog = -1;
+    private volatile Instant firstStart = Instant.EPOCH;
     private volatile @Nullable String unreadable;
     /* These two are used by the poller only. */
     private String cursor = "";
@@ -177,6 +179,7 @@ public final class RunningProjection implements AutoCloseable {
         try {
             long started = clock.getAsLong();
             Page page = await(poll(cursor, false), true);
+            firstStart = page.started();
             failedPolls = 0;
             unreadable = null;
             activeUntil = page.active() ? started + ACTIVE_NANOS : started;
@@ -298,7 +301,7 @@ public final class RunningProjection implements AutoCloseable {
         EditFollower follower = typed.follower();
         if (edited && follower != null) {
             int from = entry.created() == created && entry.sequenceNumber() <= head ? entry.sequenceNumber() : 0;
-            if (!new EditReplay(requests.platform(), requests.settings(), kept, name(), follower, id)
+            if (!new EditReplay(requests.platform(), requests.settings(), kept, name(), follower, id, firstStart)
                     .follow(created, from, head, new Portion(key))) {
                 return null;
             }

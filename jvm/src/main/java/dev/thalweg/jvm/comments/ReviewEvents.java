@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports comments, mentions, suggestions and what happens to them to a backend. Immutable.
@@ -61,32 +62,36 @@ public final class ReviewEvents {
     private final String name;
     private final String part;
     private final Predicate<String> documents;
-    private final Instant since;
+    private final @Nullable Instant since;
     private final List<Registration> handlers;
 
-    private ReviewEvents(String name, String part, Predicate<String> documents, Instant since,
+    private ReviewEvents(String name, String part, Predicate<String> documents, @Nullable Instant since,
             List<Registration> handlers) {
         this.name = Objects.requireNonNull(name, "name");
         this.part = Objects.requireNonNull(part, "part");
         this.documents = Objects.requireNonNull(documents, "documents");
-        this.since = Objects.requireNonNull(since, "since");
+        this.since = since;
         this.handlers = List.copyOf(handlers);
     }
 
     /**
      * Returns events without handlers.
      *
-     * @param name      of the {@linkplain Projection#of projection}. A new name starts with the whole history
+     * @param name      of the {@linkplain Projection#of projection}. A new name reports the edits from its first
+     *                  start on, whose time the service stores with the progress
      * @param part      the key of the {@link Comments}. Documents may lack it
      * @param documents selects documents by their ids
      */
     public static ReviewEvents of(String name, String part, Predicate<String> documents) {
-        return new ReviewEvents(name, part, documents, Instant.EPOCH, List.of());
+        return new ReviewEvents(name, part, documents, null, List.of());
     }
 
-    /** Returns a copy that ignores the edits which the service has received before a time. Pass a constant. */
+    /**
+     * Returns a copy that begins at another time than its first start. Pass a constant, such as {@link Instant#EPOCH} to
+     * fill a table from the whole history.
+     */
     public ReviewEvents since(Instant time) {
-        return new ReviewEvents(name, part, documents, time, handlers);
+        return new ReviewEvents(name, part, documents, Objects.requireNonNull(time, "time"), handlers);
     }
 
     /** Returns a copy that also handles new threads and replies. */
@@ -159,8 +164,8 @@ public final class ReviewEvents {
         KnownMentions mentions = new KnownMentions();
         return Projection.ofEdits(name, documents, new EditFollower() {
             @Override
-            public Instant since() {
-                return since;
+            public Instant since(Instant firstStart) {
+                return since == null ? firstStart : since;
             }
 
             @Override
@@ -175,10 +180,10 @@ public final class ReviewEvents {
             }
 
             @Override
-            public Document start(Source source, Container container, int point, boolean gap) {
+            public Document start(Source source, Container container, int point, Instant missed) {
                 DocumentReviews reviews = new DocumentReviews(source, part, container, handlers,
                         mentions.at(source, point));
-                reviews.start(!gap ? Instant.MAX : since.isAfter(source.created()) ? since : source.created());
+                reviews.start(missed);
                 return reviews;
             }
         });

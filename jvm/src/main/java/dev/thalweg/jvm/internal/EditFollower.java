@@ -13,8 +13,8 @@ public interface EditFollower {
      */
     record Source(String tenantId, boolean addedTenant, String documentId, Instant created) {}
 
-    /** Returns the time before which edits do not count. */
-    Instant since();
+    /** Returns the time before which edits do not count, for a projection that was first started at some time. */
+    Instant since(Instant firstStart);
 
     /** Returns false if an operation with this JSON is of no interest. The document is not loaded for such ones. */
     boolean mayConcern(String operation);
@@ -22,10 +22,11 @@ public interface EditFollower {
     /**
      * Starts to follow a document from the present state of a container.
      *
-     * @param point the sequence number of that state
-     * @param gap   whether edits before this state were deleted before they were followed
+     * @param point  the sequence number of that state
+     * @param missed the time from which edits before this state were deleted before they were followed, or
+     *               {@link Instant#MAX} if none were
      */
-    Document start(Source source, Container container, int point, boolean gap);
+    Document start(Source source, Container container, int point, Instant missed);
 
     /** Called at least once when a document, or its tenant, has been deleted. May block. */
     default void deleted(String tenantId, String documentId) {}

@@ -1,5 +1,6 @@
 package dev.thalweg.jvm.internal;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +48,9 @@ public interface FeedReader {
      *
      * @param next the id after which the entries of the client's own tenant continue, or null
      * @param backlog negative if the service has not counted it
+     * @param started when the first consumer of the feed has started, or the epoch if that is unknown
      */
-    record Page(boolean active, List<Entry> entries, @Nullable String next, long backlog) {}
+    record Page(boolean active, List<Entry> entries, @Nullable String next, long backlog, Instant started) {}
 
     /**
      * Reports entries as handled, and returns a page of the pending ones.

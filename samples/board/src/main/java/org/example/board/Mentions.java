@@ -4,6 +4,7 @@ import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.ReviewEvent;
 import dev.thalweg.jvm.comments.ReviewEvents;
+import java.time.Instant;
 import java.security.Principal;
 import java.util.List;
 import org.example.board.BoardDocuments.Card;
@@ -30,7 +31,7 @@ class Mentions {
 
     @Bean
     Projection<?> mentionTable() {
-        return ReviewEvents.of("mentions", "comments", id -> true).onMention(this::add).projection();
+        return ReviewEvents.of("mentions", "comments", id -> true).since(Instant.EPOCH).onMention(this::add).projection();
     }
 
     private void add(ReviewEvent.Mentioned event) {

@@ -23,6 +23,7 @@ final class MemoryFeeds implements Feeds {
         long mark = 1;
         String consumer = "";
         long leased;
+        long started;
         /* Its extension to all tenants. */
         @Nullable
         Feed others;
@@ -73,7 +74,7 @@ final class MemoryFeeds implements Feeds {
             }
             mark(feed, poll.now());
             return new Page(active, active ? due(feed, poll, poll.after(), PAGE) : List.of(),
-                    poll.after().isEmpty() ? feed.pending.size() : -1);
+                    poll.after().isEmpty() ? feed.pending.size() : -1, feed.started);
         }
     }
 
@@ -82,7 +83,7 @@ final class MemoryFeeds implements Feeds {
         synchronized (lock) {
             Feed feed = feed(poll);
             if (feed.others == null) {
-                feed.others = start(
+                feed.others = start(poll,
                         documents.stream().filter(key -> isOther(key, poll.tenant())).map(MemoryFeeds::qualified));
                 extended.put(feed, poll.tenant());
             }
@@ -91,7 +92,7 @@ final class MemoryFeeds implements Feeds {
             mark(others, poll.now());
             Page first = poll(poll);
             List<Entry> due = first.active() ? scan.read((after, limit) -> due(others, poll, after, limit)) : List.of();
-            return new Pages(first, new Page(first.active(), due, others.pending.size()));
+            return new Pages(first, new Page(first.active(), due, others.pending.size(), feed.started));
         }
     }
 
@@ -129,12 +130,13 @@ final class MemoryFeeds implements Feeds {
 
     private Feed feed(Poll poll) {
         return feeds.computeIfAbsent(poll.tenant(), absent -> new HashMap<>()).computeIfAbsent(poll.name(),
-                absent -> start(documents.stream().filter(key -> key.tenantId().equals(poll.tenant()))
+                absent -> start(poll, documents.stream().filter(key -> key.tenantId().equals(poll.tenant()))
                         .map(DocumentKey::documentId)));
     }
 
-    private static Feed start(Stream<String> ids) {
+    private static Feed start(Poll poll, Stream<String> ids) {
         Feed feed = new Feed();
+        feed.started = poll.started();
         ids.forEach(id -> feed.pending.put(id, new Pending(1, 0)));
         return feed;
     }

@@ -68,6 +68,10 @@ final class SqliteFeeds extends SqlFeeds {
         for (String part : SCHEMA) {
             statement.execute(part);
         }
+        if (list(statement.getConnection(), row -> true,
+                "SELECT 1 FROM pragma_table_info('feed') WHERE name = 'started'").isEmpty()) {
+            statement.execute("ALTER TABLE feed ADD COLUMN started INTEGER NOT NULL DEFAULT 0");
+        }
     }
 
     @Override

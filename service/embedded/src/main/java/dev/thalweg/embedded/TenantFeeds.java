@@ -10,6 +10,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.FairScan;
 import dev.thalweg.server.storage.internal.Feeds;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -118,6 +119,7 @@ final class TenantFeeds implements AllTenants {
         private final String name;
         private final int pauseMillis;
         private final String consumer = UUID.randomUUID().toString();
+        private final long started = System.currentTimeMillis();
         /* Guards the fields below. A projection that stops does not wait for its previous poll. */
         private final ReentrantLock lock = new ReentrantLock();
         private final FairScan scan;
@@ -136,7 +138,7 @@ final class TenantFeeds implements AllTenants {
                 lock.lock();
                 try {
                     return page(feeds.pollAll(new Feeds.Poll(first, name, consumer, stored(handled, true), after,
-                            pauseMillis, release, System.currentTimeMillis()), stored(handled, false), scan));
+                            pauseMillis, release, started, System.currentTimeMillis()), stored(handled, false), scan));
                 } finally {
                     lock.unlock();
                 }
@@ -158,7 +160,8 @@ final class TenantFeeds implements AllTenants {
             }
             backlogOfFirst = backlog(pages.first(), backlogOfFirst);
             backlogOfOthers = backlog(pages.others(), backlogOfOthers);
-            return new Page(pages.first().active(), entries, next, backlogOfFirst + backlogOfOthers);
+            return new Page(pages.first().active(), entries, next, backlogOfFirst + backlogOfOthers,
+                    Instant.ofEpochMilli(pages.first().started()));
         }
 
         private static long backlog(Feeds.Page page, long last) {

@@ -31,6 +31,7 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.embedded.DocumentAccess;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -137,9 +138,11 @@ class InternalTest {
             assertThat(get(InternalThreads.read(client, "offer"))).isEmpty();
             mention(get(client.open("offer", COMMENTS)), "Hello @Bob");
             mention(get(Internal.open(client, "offer", COMMENTS)), "Not for @Bob");
-            var first = client.project(ReviewEvents.of("all", "comments", id -> true).onMention(all::add).projection());
-            var second = client.project(ReviewEvents.of("internal", "comments", Internal.documents(id -> true))
-                    .onMention(internal::add).projection());
+            var first = client.project(ReviewEvents.of("all", "comments", id -> true).since(Instant.EPOCH)
+                    .onMention(all::add).projection());
+            var second = client.project(
+                    ReviewEvents.of("internal", "comments", Internal.documents(id -> true)).since(Instant.EPOCH)
+                            .onMention(internal::add).projection());
 
             assertThat(next(all).documentId()).isEqualTo("offer");
             assertThat(Internal.sharedId(next(internal).documentId())).hasValue("offer");

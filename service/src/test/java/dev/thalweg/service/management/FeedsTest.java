@@ -84,6 +84,7 @@ class FeedsTest {
             forgetsDeletedDocumentsAndHasPages();
             extendsToAllTenants();
             listsASmallTenantBehindLargeOnes();
+            keepsTheStartOfItsFirstConsumer();
         }
     }
 
@@ -111,7 +112,7 @@ class FeedsTest {
 
     private void hasOneActiveConsumer() throws StoreException {
         edit();
-        assertThat(poll("two")).isEqualTo(new Page(false, List.of(), 1));
+        assertThat(poll("two")).isEqualTo(new Page(false, List.of(), 1, 0));
         now += PAUSE;
         Page slow = poll("one");
         now += Feeds.LEASE_MILLIS;
@@ -123,9 +124,11 @@ class FeedsTest {
         now += PAUSE;
         Page repeated = poll("two");
         assertThat(repeated.entries()).singleElement().matches(entry -> entry.created() <= 0);
-        assertThat(feeds().poll(new Feeds.Poll("acme", "table", "two", List.of(done(repeated)), "", PAUSE, true, now))
-                .active()).isFalse();
-        assertThat(poll("one")).isEqualTo(new Page(true, List.of(), 0));
+        assertThat(
+                feeds().poll(new Feeds.Poll("acme", "table", "two", List.of(done(repeated)), "", PAUSE, true, 0, now))
+                        .active())
+                .isFalse();
+        assertThat(poll("one")).isEqualTo(new Page(true, List.of(), 0, 0));
     }
 
     private void forgetsDeletedDocumentsAndHasPages() throws StoreException {
@@ -146,7 +149,7 @@ class FeedsTest {
         Page first = poll("one");
         assertThat(first.backlog()).isEqualTo(Feeds.PAGE + 1);
         assertThat(feeds().poll(new Feeds.Poll("acme", "table", "one", List.of(), first.entries().getLast().id(), PAUSE,
-                false, now)).entries()).singleElement()
+                false, 0, now)).entries()).singleElement()
                 .matches(entry -> entry.id().equals("plan") && entry.created() == 0);
     }
 
@@ -156,7 +159,7 @@ class FeedsTest {
         store.write(List.of(create(added), create(new DocumentKey("acme", "new")),
                 create(new DocumentKey("with/slash", "plan"))));
         // The poll of another feed takes the note of the change.
-        feeds().poll(new Feeds.Poll("globex", "own", "one", List.of(), "", 0, false, now));
+        feeds().poll(new Feeds.Poll("globex", "own", "one", List.of(), "", 0, false, 0, now));
         List<Entry> both = others("one", List.of());
         assertThat(both).extracting(Entry::id).containsExactly("globex/a/plan", "other/secret");
         assertThat(others("one", both)).isEmpty();
@@ -193,7 +196,8 @@ class FeedsTest {
     }
 
     private List<Entry> others(String consumer, List<Entry> handled) throws StoreException {
-        return feeds().pollAll(new Feeds.Poll("acme", "table", consumer, List.of(), "", 0, false, now), handled, scan)
+        return feeds()
+                .pollAll(new Feeds.Poll("acme", "table", consumer, List.of(), "", 0, false, 0, now), handled, scan)
                 .others().entries();
     }
 
@@ -213,7 +217,14 @@ class FeedsTest {
         return ((Feeds.Store) store).feeds();
     }
 
+    private void keepsTheStartOfItsFirstConsumer() throws StoreException {
+        for (long started : new long[] {now - 7, now}) {
+            assertThat(feeds().poll(new Feeds.Poll("acme", "mails", "one", List.of(), "", 0, false, started, now))
+                    .started()).isEqualTo(now - 7);
+        }
+    }
+
     private Page poll(String consumer, Entry... handled) throws StoreException {
-        return feeds().poll(new Feeds.Poll("acme", "table", consumer, List.of(handled), "", PAUSE, false, now));
+        return feeds().poll(new Feeds.Poll("acme", "table", consumer, List.of(handled), "", PAUSE, false, 0, now));
     }
 }

@@ -81,7 +81,8 @@ class ReviewEventsTest {
     private final List<ReviewEvent> received = new CopyOnWriteArrayList<>();
     private final Set<String> ids = new HashSet<>();
     private final AtomicInteger failures = new AtomicInteger();
-    private ReviewEvents events = ReviewEvents.of("reviews", "comments", id -> true).onComment(this::receive)
+    private ReviewEvents events = ReviewEvents.of("reviews", "comments", id -> true).since(Instant.EPOCH)
+            .onComment(this::receive)
             .onMention(this::receive).onResolved(this::receive).onSuggestion(this::receive).onDecision(this::receive);
     private EmbeddedService service;
     private ThalwegClient backend;
@@ -243,6 +244,20 @@ class ReviewEventsTest {
     }
 
     @Test
+    void aNewNameBeginsAtItsFirstStartAndContinuesAfterARestart() {
+        edit(ada, page -> page.comment(ADA, "Old"));
+        Instant edited = Instant.now();
+        until(() -> Instant.now().isAfter(edited.plusMillis(2)));
+        events = ReviewEvents.of("mails", "comments", id -> true).onComment(this::receive);
+        assertThat(news()).isEmpty();
+
+        edit(ada, page -> page.comment(ADA, "While it is stopped"));
+        edit(get(service.client("ada").open("other", Page.TYPE)), page -> page.comment(ADA, "Elsewhere"));
+
+        assertThat(news()).containsExactlyInAnyOrder("ada writes While it is stopped", "ada writes Elsewhere");
+    }
+
+    @Test
     void copiedAndEarlierContentHasNoEventsEvenAfterAnUndo() {
         edit(ada, page -> {
             page.comment(ADA, "@bob Early");
@@ -380,7 +395,7 @@ class ReviewEventsTest {
     void anInboxFollowsADeletionAndItsUndoWhileALaterEventKeepsFailing() {
         Map<String, String> inbox = new ConcurrentHashMap<>();
         AtomicInteger blocked = new AtomicInteger();
-        events = ReviewEvents.of("reviews", "comments", id -> true)
+        events = ReviewEvents.of("reviews", "comments", id -> true).since(Instant.EPOCH)
                 .onMention(event -> inbox.put(event.comment().id(), event.excerpt()))
                 .onDeleted(event -> inbox.remove(event.commentId())).onComment(event -> {
                     if (event.comment().body().equals("Blocks")) {
@@ -432,7 +447,7 @@ class ReviewEventsTest {
         Set<String> begun = ConcurrentHashMap.newKeySet();
         List<String> mentions = Collections.synchronizedList(new ArrayList<>());
         AtomicInteger beforeOther = new AtomicInteger();
-        events = ReviewEvents.of("reviews", "comments", id -> true).onMention(event -> {
+        events = ReviewEvents.of("reviews", "comments", id -> true).since(Instant.EPOCH).onMention(event -> {
             begun.add(event.documentId());
             mentions.add(event.id());
             if (event.documentId().equals("page")) {

@@ -25,6 +25,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,7 +66,8 @@ class TenantProjectionsTest {
     }
 
     private Projection<?> comments(String name) {
-        return ReviewEvents.of(name, "comments", "page"::equals).onComment(events::add).projection()
+        return ReviewEvents.of(name, "comments", "page"::equals).since(Instant.EPOCH).onComment(events::add)
+                .projection()
                 .withPause(Duration.ZERO);
     }
 
@@ -158,9 +160,10 @@ class TenantProjectionsTest {
             SharedDocument<Page> page = get(service.tenants().create("globex").client().open("page", Page.TYPE));
             page.edit(now -> now.comment(new Author("ada", "ada"), "Too high"));
             try (RunningProjection failing = service.tenants()
-                    .project(ReviewEvents.of("comments", "comments", id -> true).onComment(event -> {
-                        throw new IllegalStateException("the handler of the test fails");
-                    }).projection())) {
+                    .project(ReviewEvents.of("comments", "comments", id -> true).since(Instant.EPOCH)
+                            .onComment(event -> {
+                                throw new IllegalStateException("the handler of the test fails");
+                            }).projection())) {
                 until(() -> failing.failures() > 0);
             }
             RunningProjection running = service.tenants().project(comments("comments"));

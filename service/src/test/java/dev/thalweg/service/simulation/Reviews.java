@@ -6,6 +6,7 @@ import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.jvm.comments.ReviewEvent;
 import dev.thalweg.jvm.comments.ReviewEvents;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -61,7 +62,7 @@ final class Reviews {
     }
 
     private RunningProjection start() {
-        return client.project(ReviewEvents.of("reviews", Board.COMMENTS, id -> true)
+        return client.project(ReviewEvents.of("reviews", Board.COMMENTS, id -> true).since(Instant.EPOCH)
                 .onComment(event -> handle("comment", event, event.comment()))
                 .onMention(event -> handle("mention", event, event.comment())).projection().withPause(Duration.ZERO));
     }

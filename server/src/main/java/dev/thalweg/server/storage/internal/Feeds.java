@@ -69,10 +69,11 @@ public interface Feeds {
      * @param after the last id of the previous page, or empty
      * @param pauseMillis for how long a document must have been unchanged
      * @param release whether the consumer stops, so that another one can continue at once
-     * @param now milliseconds since 1970
+     * @param started when the consumer has started, which a new feed stores
+     * @param now milliseconds since 1970, like {@code started}
      */
     record Poll(String tenant, String name, String consumer, List<Entry> handled, String after, int pauseMillis,
-            boolean release, long now) {
+            boolean release, long started, long now) {
         /** Returns the highest mark that is due. A mark can be ahead of the clock, which matters without a pause. */
         public long dueMark() {
             return pauseMillis == 0 ? Long.MAX_VALUE : now - pauseMillis;
@@ -80,7 +81,7 @@ public interface Feeds {
 
         /** Returns the same request for the extension of its feed. */
         public Poll ofOthers(List<Entry> entries) {
-            return new Poll(OTHERS, qualified(tenant, name), consumer, entries, "", pauseMillis, release, now);
+            return new Poll(OTHERS, qualified(tenant, name), consumer, entries, "", pauseMillis, release, started, now);
         }
     }
 
@@ -90,8 +91,9 @@ public interface Feeds {
      * @param active whether it is the one that handles the feed
      * @param entries pending ones whose pause is over, sorted by id; none unless it is active
      * @param backlog the number of all pending entries on the first page, and otherwise -1
+     * @param started when the first consumer of the feed has started; 0 if a release did not store that
      */
-    record Page(boolean active, List<Entry> entries, long backlog) {}
+    record Page(boolean active, List<Entry> entries, long backlog, long started) {}
 
     /**
      * Stores what a consumer has handled, and returns what it has to handle next. A new feed starts with all documents.

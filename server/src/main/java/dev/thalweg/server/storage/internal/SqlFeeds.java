@@ -31,7 +31,7 @@ public abstract class SqlFeeds implements Feeds {
         T read(ResultSet row) throws SQLException;
     }
 
-    private record Feed(long key, String consumer, long leased) {}
+    private record Feed(long key, String consumer, long leased, long started) {}
 
     /** Creates the feeds of a database that has the tables. */
     protected SqlFeeds() {}
@@ -63,7 +63,7 @@ public abstract class SqlFeeds implements Feeds {
             report(connection, feed.key(), feed.consumer().equals(poll.consumer()), poll, changed);
             boolean active = lease(connection, feed, poll);
             Work<Boolean> forget = collect(connection, poll.tenant(), changed, poll.now());
-            Page page = page(connection, feed.key(), active, poll);
+            Page page = page(connection, feed, active, poll);
             var unused = forget.run(connection);
             return page;
         });
@@ -83,7 +83,8 @@ public abstract class SqlFeeds implements Feeds {
             long backlog = scan.counts() ? backlog(connection, extension) : -1;
             List<Entry> others = !active || backlog == 0 ? List.of()
                     : scan.read((after, limit) -> due(connection, extension, poll, after, limit));
-            Pages pages = new Pages(page(connection, feed.key(), active, poll), new Page(active, others, backlog));
+            Pages pages = new Pages(page(connection, feed, active, poll),
+                    new Page(active, others, backlog, feed.started()));
             var unused = forget.run(connection);
             return pages;
         });
@@ -113,10 +114,11 @@ public abstract class SqlFeeds implements Feeds {
         return forget;
     }
 
-    private static Page page(Connection connection, long feed, boolean active, Poll poll) throws SQLException {
-        long backlog = poll.after().isEmpty() ? backlog(connection, feed) : -1;
-        return new Page(active, active && backlog != 0 ? due(connection, feed, poll, poll.after(), PAGE) : List.of(),
-                backlog);
+    private static Page page(Connection connection, Feed feed, boolean active, Poll poll) throws SQLException {
+        long backlog = poll.after().isEmpty() ? backlog(connection, feed.key()) : -1;
+        return new Page(active,
+                active && backlog != 0 ? due(connection, feed.key(), poll, poll.after(), PAGE) : List.of(), backlog,
+                feed.started());
     }
 
     private static long backlog(Connection connection, long feed) throws SQLException {
@@ -141,16 +143,19 @@ public abstract class SqlFeeds implements Feeds {
     }
 
     private Feed feed(Connection connection, Poll poll) throws SQLException {
-        List<Feed> found = list(connection, row -> new Feed(row.getLong(1), row.getString(2), row.getLong(3)),
-                "SELECT key, consumer, leased FROM feed WHERE tenant = ? AND name = ?", poll.tenant(), poll.name());
+        List<Feed> found = list(connection,
+                row -> new Feed(row.getLong(1), row.getString(2), row.getLong(3), row.getLong(4)),
+                "SELECT key, consumer, leased, started FROM feed WHERE tenant = ? AND name = ?", poll.tenant(),
+                poll.name());
         if (!found.isEmpty()) {
             return found.get(0);
         }
         long key = list(connection, row -> row.getLong(1),
-                "INSERT INTO feed (tenant, name) VALUES (?, ?) RETURNING key", poll.tenant(), poll.name()).get(0);
+                "INSERT INTO feed (tenant, name, started) VALUES (?, ?, ?) RETURNING key", poll.tenant(), poll.name(),
+                poll.started()).get(0);
         update(connection, "INSERT INTO feed_entry (feed, id, mark, since) SELECT ?, id, 1, 0 FROM document"
                 + " WHERE tenant = ?" + awaitingDeletions(), key, poll.tenant());
-        return new Feed(key, "", 0);
+        return new Feed(key, "", 0, poll.started());
     }
 
     private static void report(Connection connection, long feed, boolean own, Poll poll, Set<DocumentKey> changed)

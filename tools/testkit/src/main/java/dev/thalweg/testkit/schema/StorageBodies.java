@@ -1,15 +1,15 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.constant;
-import static dev.thalweg.testkit.schema.JsonType.object;
-import static dev.thalweg.testkit.schema.JsonType.optional;
-import static dev.thalweg.testkit.schema.JsonType.ref;
-import static dev.thalweg.testkit.schema.JsonType.required;
 import static dev.thalweg.testkit.schema.JsonType.Simple.ANY;
 import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
 import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
+import static dev.thalweg.testkit.schema.JsonType.constant;
+import static dev.thalweg.testkit.schema.JsonType.object;
+import static dev.thalweg.testkit.schema.JsonType.optional;
+import static dev.thalweg.testkit.schema.JsonType.ref;
+import static dev.thalweg.testkit.schema.JsonType.required;
 
 import dev.thalweg.testkit.schema.JsonType.Choice;
 import dev.thalweg.testkit.schema.JsonType.Either;
@@ -77,12 +77,15 @@ final class StorageBodies {
                             optional("after", TEXT, "The member next of the previous page."),
                             optional("pause", INTEGER,
                                     "Milliseconds without a change before a document is listed, up to 10000."),
-                            optional("release", BOOLEAN, "Whether the consumer stops."))),
+                            optional("release", BOOLEAN, "Whether the consumer stops."),
+                            optional("started", NUMBER,
+                                    "When the consumer has started, in milliseconds since 1970. A new feed stores it."))),
             new Definition("FeedPage", "Documents whose last change has not been handled, by id.", object(
                     required("active", BOOLEAN, "False if another consumer has polled within about six seconds."),
                     required("documents", ref("FeedEntry").list(), "At most 500."),
                     optional("next", TEXT, "Missing on the last page."),
-                    optional("backlog", INTEGER, "The number of all such documents; only on the first page."))),
+                    optional("backlog", INTEGER, "The number of all such documents; only on the first page."),
+                    optional("started", NUMBER, "That of the first poll of the feed, or 0."))),
             new Definition("DocumentEdits", "What has happened to a document.", object(
                     required("exists", BOOLEAN, "If not, the other members are missing."),
                     optional("created", NUMBER, "Milliseconds since 1970."),

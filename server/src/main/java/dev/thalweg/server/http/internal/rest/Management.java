@@ -271,9 +271,12 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
             handled.add(new Feeds.Entry(checked("id", entry.string("id")), (long) entry.number("mark"),
                     entry.number("created"), entry.integer("sequenceNumber", 0, Integer.MAX_VALUE)));
         }
+        long now = clock.getAsLong();
+        // The clock of a consumer can be ahead, and the feed would then skip edits.
+        long started = body.has("started") ? Math.clamp((long) body.number("started"), 0, now) : 0;
         Feeds.Page page = feeds().poll(new Feeds.Poll(tenant, name, checked("consumer", body.string("consumer")),
                 handled, after(body), body.optionalInteger("pause", 0, Feeds.MAX_WAIT_MILLIS, 0),
-                body.optionalBool("release", false), clock.getAsLong()));
+                body.optionalBool("release", false), started, now));
         List<JsonValue> documents = new ArrayList<>();
         for (Feeds.Entry entry : page.entries()) {
             documents.add(JsonObject.builder().put("id", entry.id()).put("mark", entry.mark())
@@ -281,6 +284,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         }
         return JsonObject.builder().put("active", page.active()).put("documents", new JsonArray(documents))
                 .putIfPresent("next", documents.size() == Feeds.PAGE ? page.entries().getLast().id() : null)
-                .putIfPresent("backlog", page.backlog() < 0 ? null : JsonValue.of((double) page.backlog())).build();
+                .putIfPresent("backlog", page.backlog() < 0 ? null : JsonValue.of((double) page.backlog()))
+                .put("started", page.started()).build();
     }
 }
