@@ -43,7 +43,6 @@ import dev.thalweg.server.session.internal.RuleCheck;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.ManagedStore;
-import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.server.storage.PrivateFolder;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreException;
@@ -69,6 +68,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -109,6 +109,8 @@ public final class ThalwegServer implements AutoCloseable {
     private final Management management;
     private final JournalAuthority inJournal;
     private final Authority authority;
+    private final ThreadFactory revocationThreads;
+    private final AtomicBoolean followsRevocations = new AtomicBoolean();
     private final boolean encrypted;
     /* The journal that this service has opened itself. */
     private final List<QueuedJournal> ownJournals = new CopyOnWriteArrayList<>();
@@ -160,8 +162,9 @@ public final class ThalwegServer implements AutoCloseable {
         ServerSettings complete = settings.withLocalFirst(local -> host)
                 .withOptions(options.withTenants(options.tenants().withAuthority(authority)));
         listener = new Listener(complete, store, committer, stored, documents, sync, requests, endpoints, fatal, clock);
-        if (accounts == null && !host.equals(sync)) {
-            inJournal.follow(fatal.threads("thalweg-revocations"));
+        revocationThreads = fatal.threads("thalweg-revocations");
+        if (!host.equals(sync)) {
+            followRevocations();
         }
         embedded = new EmbeddedDocuments(documents, store, stored, listener::loop, requests, settings.limits());
         Erasures erasures = new Erasures(stored.storage(), replicas, documents, listener::loop);
@@ -188,22 +191,21 @@ public final class ThalwegServer implements AutoCloseable {
 
     /**
      * Starts a service and waits until it listens. With a {@link SqliteStore}, local-first documents are stored in the
-     * subfolder {@code local-first} of its folder. With any other store they are kept in memory and lost when the service
-     * stops; a warning says so unless it is a {@link MemoryStore}.
+     * subfolder {@code local-first} of its folder. With a store that is not durable, they are kept in memory.
      *
      * @param store stores ordered documents; closed with the service
      * @throws ServerException if it cannot start, for example because the port is taken; the store is closed then
+     * @throws IllegalArgumentException for any other store, which needs a journal
      */
     public static ThalwegServer start(ServerOptions options, DocumentStore store) throws ServerException {
         Path folder = store instanceof SqliteStore sqlite ? sqlite.localFirstFolder() : null;
         if (folder != null) {
             return start(options, store, folder);
         }
-        if (!(store instanceof MemoryStore)) {
-            LOG.log(System.Logger.Level.WARNING,
-                    "Local-first documents are kept in memory and are lost when the service"
-                            + " stops, because {0} has no folder for them. Pass a journal to ThalwegServer.start to store them.",
-                    store.getClass().getName());
+        if (store.durable()) {
+            close(store);
+            throw new IllegalArgumentException(store.getClass().getName() + " has no folder for local-first documents"
+                    + " and revocations, so they would be lost when the service stops. Pass a journal, too");
         }
         return start(options, store, outcomes -> new MemoryJournal(ResourceLimits.DEFAULT.get(Limit.MEMORY_STORE)));
     }
@@ -376,6 +378,23 @@ public final class ThalwegServer implements AutoCloseable {
     /** Runs a task on a service document that this node owns, see {@link Documents#run}. Not API. */
     public <T extends @Nullable Object> CompletableFuture<T> run(DocumentKey document, DocumentTask<T> task) {
         return owned.run(document, listener.loop(), task);
+    }
+
+    /**
+     * Sets whether this service leaves all documents to another one that has the same store, and answers 503 for them.
+     * From the first call on, it also reads the revocations of the other one. Not API.
+     */
+    public void standBy(boolean waits) {
+        followRevocations();
+        String reason = waits ? "Another instance of the service has the documents" : null;
+        owned.standBy(reason);
+        sync.standBy(reason);
+    }
+
+    private void followRevocations() {
+        if (authority.equals(inJournal) && !followsRevocations.getAndSet(true)) {
+            inJournal.follow(revocationThreads);
+        }
     }
 
     /** Handles a connection of another server in this process. Returns false unless it listens. Not API. */

@@ -1,6 +1,7 @@
 package dev.thalweg.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.eventgraph.RichText;
@@ -23,11 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,30 +110,13 @@ class LocalFirstStorageTest {
     }
 
     @Test
-    void warnsAboutAStoreWithoutAFolder() throws Exception {
-        List<LogRecord> warnings = new CopyOnWriteArrayList<>();
-        Logger logger = Logger.getLogger(ThalwegServer.class.getName());
-        Handler handler = new Handler() {
-            @Override
-            public void publish(LogRecord record) {
-                warnings.add(record);
-            }
-
-            @Override
-            public void flush() {}
-
-            @Override
-            public void close() {}
-        };
+    void refusesADurableStoreWithoutAFolder() {
         MemoryStore memory = new MemoryStore();
-        logger.addHandler(handler);
-        try {
-            ThalwegServer.start(OPTIONS, (DocumentStore) Proxy.newProxyInstance(getClass().getClassLoader(),
-                    new Class<?>[] {DocumentStore.class},
-                    (proxy, method, arguments) -> method.invoke(memory, arguments))).close();
-        } finally {
-            logger.removeHandler(handler);
-        }
-        assertThat(warnings).anyMatch(record -> record.getMessage().contains("kept in memory"));
+        DocumentStore durable = (DocumentStore) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {DocumentStore.class},
+                (proxy, method, arguments) -> method.getName().equals("durable") ? true
+                        : method.invoke(memory, arguments));
+        assertThatIllegalArgumentException().isThrownBy(() -> ThalwegServer.start(OPTIONS, durable))
+                .withMessageContaining("Pass a journal");
     }
 }

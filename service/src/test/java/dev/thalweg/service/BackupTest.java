@@ -9,7 +9,7 @@ import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.accounts.Database;
-import dev.thalweg.service.postgres.internal.OtherServices;
+import dev.thalweg.service.postgres.internal.DocumentLease;
 import dev.thalweg.service.retention.Retention;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -317,7 +317,7 @@ class BackupTest {
         Place target = StoredService.place(kind, folder.resolve("restored"));
         try (Storage running = Storage.open(target)) {
             running.journal().write(List.of(new JournalWrite.Append("service-id", 0, List.of(new byte[] {'x'}))));
-            OtherServices row = kind.equals("database") ? OtherServices.watch(running.tables(), false) : null;
+            DocumentLease row = kind.equals("database") ? DocumentLease.request(running.tables()) : null;
             try (row) {
                 assertThat(ends(1, "restore", backup, target)).contains(" uses ");
             }

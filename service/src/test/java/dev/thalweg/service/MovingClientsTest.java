@@ -7,6 +7,7 @@ import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
@@ -27,7 +28,8 @@ class MovingClientsTest {
             .of(parts -> parts.object("count", SharedCounter.TYPE));
 
     private static ThalwegServer service(PostgresDatabase database) throws Exception {
-        return ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), new PostgresStore(database));
+        return ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), new PostgresStore(database),
+                outcomes -> new MemoryJournal());
     }
 
     @Test

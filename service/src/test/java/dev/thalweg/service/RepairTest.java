@@ -14,6 +14,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
@@ -58,7 +59,8 @@ class RepairTest {
     private static List<String> add(Place place, String key) throws Exception {
         try (Storage storage = Storage.open(place);
                 ThalwegServer server = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0),
-                        storage.documents());
+                        storage.documents(),
+                        outcomes -> new MemoryJournal());
                 ThalwegClient client = ThalwegClient.at(server.address(), new InsecureTokenProvider("12345", "Ada"))) {
             SharedDocument<SharedMap> lunch = client.open("lunch", TYPE).get(60, TimeUnit.SECONDS);
             lunch.edit(menu -> menu.set(key, JsonValue.of(true)));

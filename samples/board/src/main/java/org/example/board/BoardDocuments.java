@@ -19,12 +19,15 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.event.ApplicationReadyEvent;
+import java.util.concurrent.TimeUnit;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
 
 /** Declares the document of a board, and edits boards as one more of their clients. */
 @Service
+@EnableScheduling
 class BoardDocuments {
     // The build generates page/schema.ts from TYPE and these records.
     // The description is the handle of a SharedString, and the images are handles of blobs.
@@ -71,15 +74,18 @@ class BoardDocuments {
         client.open(id, TYPE, board -> board.cards().tree().initialize(new Board(columns))).join().close();
     }
 
-    /** Adds the parts that earlier boards lack. The page of a viewer or commenter cannot do that. */
-    @EventListener(ApplicationReadyEvent.class)
+    /**
+     * Adds the parts that earlier boards lack. The page of a viewer or commenter cannot do that. It is repeated, because
+     * the previous instance has the documents until a deployment has stopped it.
+     */
+    @Scheduled(fixedDelay = 1, timeUnit = TimeUnit.MINUTES)
     void upgrade() {
         for (String id : accounts.boardsToUpgrade()) {
             try (var document = client.openExisting(id, TYPE).join()) {
                 document.synced().join();
                 accounts.markUpgraded(id);
             } catch (RuntimeException error) {
-                LoggerFactory.getLogger(getClass()).error("The board {} is upgraded at the next start", id, error);
+                LoggerFactory.getLogger(getClass()).warn("The board {} is upgraded later", id, error);
             }
         }
     }

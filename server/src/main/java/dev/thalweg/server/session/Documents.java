@@ -33,6 +33,7 @@ public final class Documents implements DocumentHost {
     private final SessionContext context;
     private final ConcurrentMap<DocumentKey, Entry> entries = new ConcurrentHashMap<>();
     private volatile boolean stopping;
+    private volatile @Nullable ConnectError standby;
     private volatile RewriteRequest.Handler rewriter = (document, arguments) -> new ConnectError(501,
             "This server cannot change the history of documents");
 
@@ -117,6 +118,24 @@ public final class Documents implements DocumentHost {
         }
         // A document that still exists is examined again when it is next edited.
         return end.thenRun(() -> context.replicas().summaries().forget(key));
+    }
+
+    /**
+     * Closes all documents, and refuses to load any. Not API.
+     *
+     * @param reason for people, or null to load documents again
+     */
+    public void standBy(@Nullable String reason) {
+        standby = reason == null ? null : new ConnectError(503, reason, 1);
+        if (reason != null) {
+            entries.keySet().forEach(key -> {
+                var unused = close(key, reason);
+            });
+        }
+    }
+
+    private @Nullable ConnectError refusal() {
+        return stopping ? STOPPING : standby;
     }
 
     /** Completes accepted operations and disconnects all clients. */
@@ -210,8 +229,10 @@ public final class Documents implements DocumentHost {
         }
 
         void connect(Newcomer newcomer) {
-            if (stopping) {
-                refuse(newcomer, STOPPING);
+            ConnectError refusal = refusal();
+            if (refusal != null) {
+                refuse(newcomer, refusal);
+                endIfUnused();
             } else if (closed != null && !gone) {
                 refuse(newcomer, closing);
             } else if (gone) {
@@ -230,8 +251,10 @@ public final class Documents implements DocumentHost {
         }
 
         void run(Work<?> work) {
-            if (stopping) {
-                work.fail(STOPPING);
+            ConnectError refusal = refusal();
+            if (refusal != null) {
+                work.fail(refusal);
+                endIfUnused();
             } else if (closed != null && !gone) {
                 work.fail(closing);
             } else if (gone) {
@@ -241,6 +264,16 @@ public final class Documents implements DocumentHost {
             } else {
                 tasks.add(work);
                 load();
+            }
+        }
+
+        private void endIfUnused() {
+            if (!gone && !loading && session == null) {
+                CompletableFuture<Void> end = closed;
+                end();
+                if (end != null) {
+                    end.complete(null);
+                }
             }
         }
 

@@ -71,6 +71,7 @@ public final class SyncService implements SyncHost {
     private final MemoryUse memory;
     private boolean stopping;
     private boolean stopped;
+    private volatile @Nullable Failure standby;
 
     /**
      * Creates a service without open documents.
@@ -319,7 +320,28 @@ public final class SyncService implements SyncHost {
      * @param outcome receives the result in the document's queue
      */
     public <T> void ask(DocumentKey key, BiConsumer<SyncHub, Outcome<T>> question, Outcome<T> outcome) {
-        submit(key, document -> document.use(Outcome.then(outcome, hub -> question.accept(hub, outcome))));
+        submit(key, document -> {
+            Failure refusal = standby;
+            if (refusal != null) {
+                outcome.failed(refusal);
+            } else {
+                document.use(Outcome.then(outcome, hub -> question.accept(hub, outcome)));
+            }
+        });
+    }
+
+    /**
+     * Releases all documents, and refuses to load any. Not API.
+     *
+     * @param reason for people, or null to load documents again
+     */
+    public void standBy(@Nullable String reason) {
+        standby = reason == null ? null : Failure.temporary(503, reason);
+        if (reason != null) {
+            open().forEach(key -> {
+                var unused = release(key, reason);
+            });
+        }
     }
 
     @Override

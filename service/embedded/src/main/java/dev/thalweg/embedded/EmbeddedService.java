@@ -49,6 +49,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -73,7 +74,7 @@ public final class EmbeddedService implements AutoCloseable {
 
     private final String tenant;
     private final ThalwegServer server;
-    private final ServiceSummaries summaries;
+    private final ServiceParts parts;
     private final Observers observers;
     private final Shutdown shutdown;
     private final OwnClients clients;
@@ -84,14 +85,14 @@ public final class EmbeddedService implements AutoCloseable {
     private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();
     private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
 
-    EmbeddedService(String tenant, ThalwegServer server, ServiceSummaries summaries, Observers observers,
+    EmbeddedService(String tenant, ThalwegServer server, ServiceParts parts, Observers observers,
             OwnClients clients, @Nullable ThalwegTenants tenants, @Nullable EmbeddedNode node, Shutdown shutdown) {
         this.node = node;
         this.clients = clients;
         this.tenants = tenants;
         this.tenant = tenant;
         this.server = server;
-        this.summaries = summaries;
+        this.parts = parts;
         this.observers = observers;
         this.shutdown = shutdown;
         shutdown.add(Part.PENDING_EDITS, observers::catchUp);
@@ -226,14 +227,22 @@ public final class EmbeddedService implements AutoCloseable {
 
     /**
      * Returns what an operator should look at although the service accepts edits: projections of the builder that have a
-     * {@linkplain RunningProjection#problem problem}, a cluster that disagrees with the database, and a bucket of
-     * attachments that fails. Does not block.
+     * {@linkplain RunningProjection#problem problem}, a cluster that disagrees with the database, a bucket of
+     * attachments that fails, and another service without a cluster that has the documents. Does not block.
      */
     public List<String> warnings() {
         return Stream.concat(projections.stream().map(RunningProjection::problem),
-                Stream.concat(Stream.ofNullable(node).map(EmbeddedNode::warning),
-                        Stream.ofNullable(externalBlobs().problem())))
+                Stream.of(node == null ? null : node.warning(), externalBlobs().problem(), parts.standby()))
                 .filter(Objects::nonNull).toList();
+    }
+
+    /**
+     * Tells the other nodes of a cluster which links this instance has. Not API.
+     *
+     * @return tells whether all nodes have the same ones. It may block
+     */
+    public BooleanSupplier announceLinks(String hash) {
+        return node == null ? () -> true : node.announceLinks(hash);
     }
 
     @Nullable
@@ -260,7 +269,7 @@ public final class EmbeddedService implements AutoCloseable {
     }
 
     ServiceSummaries summaries() {
-        return summaries;
+        return parts.summaries();
     }
 
     List<RunningProjection> projections() {

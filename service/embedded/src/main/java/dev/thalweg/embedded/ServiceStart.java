@@ -86,7 +86,7 @@ final class ServiceStart {
                 shutdown.add(Part.TENANTS, tenants::stop);
                 tenants.start();
             }
-            started = new EmbeddedService(tenant, server, parts.summaries(), observers, clients, tenants,
+            started = new EmbeddedService(tenant, server, parts, observers, clients, tenants,
                     node, shutdown);
             started.project(builder.projections.values(), calls);
             return started;

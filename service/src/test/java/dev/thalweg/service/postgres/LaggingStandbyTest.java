@@ -9,6 +9,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.DocumentKey;
@@ -59,7 +60,8 @@ class LaggingStandbyTest {
     }
 
     private static ThalwegServer serve(PostgresDatabase database) throws Exception {
-        return ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), new PostgresStore(database));
+        return ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), new PostgresStore(database),
+                outcomes -> new MemoryJournal());
     }
 
     private static ThalwegClient client(ThalwegServer server) {

@@ -8,6 +8,7 @@ import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
@@ -52,7 +53,8 @@ class RecoveryTest {
     }
 
     private static ThalwegServer service(PostgresStore store) throws Exception {
-        return ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), store);
+        return ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), store,
+                outcomes -> new MemoryJournal());
     }
 
     private static ThalwegClient client(ThalwegServer service) {

@@ -18,6 +18,7 @@ import dev.thalweg.jvm.EditingPeriod;
 import dev.thalweg.jvm.NamedVersion;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
@@ -273,7 +274,8 @@ class NamedVersionsTest {
                         return method.invoke(plan.store, arguments);
                     });
             try (ThalwegServer other = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0)
-                    .withTenants(Tenants.of(Map.of("acme", VersionedPlan.KEY))), shared);
+                    .withTenants(Tenants.of(Map.of("acme", VersionedPlan.KEY))), shared,
+                    outcomes -> new MemoryJournal());
                     ThalwegClient ben = VersionedPlan.remote(other.address(), MANAGER)) {
                 before.put("change", () -> get(plan.backend.deleteVersion("plan", draft.id())));
                 NamedVersion again = get(ben.saveVersion("plan", "again", draft.sequenceNumber()));

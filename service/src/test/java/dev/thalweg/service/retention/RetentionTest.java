@@ -23,6 +23,7 @@ import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.PresenceValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.schema.Codecs;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
@@ -74,7 +75,8 @@ class RetentionTest {
     Path directory;
 
     private ThalwegServer service(ManagedStore store) throws Exception {
-        return ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), store);
+        return ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0), store,
+                outcomes -> new MemoryJournal());
     }
 
     private static ThalwegClient client(ThalwegServer service) {

@@ -1,7 +1,10 @@
 package dev.thalweg.spring.internal;
 
+import dev.thalweg.embedded.internal.ClusterAddress;
 import dev.thalweg.server.storage.internal.FolderLock;
 import java.io.IOException;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -18,12 +21,16 @@ import org.springframework.test.context.ContextConfigurationAttributes;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextCustomizerFactory;
 import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.util.ClassUtils;
 
 /**
  * Gives the context of a test a service in memory if it could not start otherwise: it has no service, or another context
- * has its folder. Only Spring's test framework loads this class.
+ * has its folder or the documents of its database. Only Spring's test framework loads this class.
  */
 final class ServiceForTests implements ContextCustomizerFactory {
+    /* The contexts that use a database without a cluster, by its URL. The framework keeps them open. */
+    private static final Map<String, Reference<ConfigurableApplicationContext>> DATABASES = new HashMap<>();
+
     @Override
     public ContextCustomizer createContextCustomizer(Class<?> test, List<ContextConfigurationAttributes> attributes) {
         return new Customizer();
@@ -38,7 +45,7 @@ final class ServiceForTests implements ContextCustomizerFactory {
                 @Override
                 public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
                     if (type == ThalwegProperties.class) {
-                        select(context.getEnvironment());
+                        select(context);
                     }
                     return null;
                 }
@@ -46,24 +53,48 @@ final class ServiceForTests implements ContextCustomizerFactory {
         }
     }
 
-    private static void select(ConfigurableEnvironment environment) {
+    private static void select(ConfigurableApplicationContext context) {
+        ConfigurableEnvironment environment = context.getEnvironment();
         Binder binder = Binder.get(environment);
-        String folder = text(binder, "embedded.data");
-        if (!text(binder, "url").isEmpty() || !text(binder, "embedded.database.url").isEmpty()
-                || binder.bind("thalweg.embedded.in-memory", Boolean.class).orElse(false)
-                || (!folder.isEmpty() && !isTakenHere(folder))) {
+        String reason = reasonForMemory(binder, context);
+        if (reason == null) {
             return;
         }
         Map<String, Object> properties = new HashMap<>(Map.of("thalweg.embedded.in-memory", true,
-                "thalweg.embedded.data", "", "thalweg.embedded.port", 0, "thalweg.embedded.cluster.enabled", false));
+                "thalweg.embedded.data", "", "thalweg.embedded.database.url", "", "thalweg.embedded.s3.bucket", "",
+                "thalweg.embedded.port", 0, "thalweg.embedded.cluster.enabled", false));
         if (text(binder, "tenant").isBlank()) {
             properties.put("thalweg.tenant", "test");
         }
         environment.getPropertySources().addFirst(new MapPropertySource("thalwegServiceForTests", properties));
         LogFactory.getLog(ServiceForTests.class).warn("This test context has its Thalweg documents in memory, because "
-                + (folder.isEmpty() ? "no service is configured" : "another context uses the folder " + folder)
+                + reason
                 + ". To select that for all tests, set thalweg.embedded.in-memory=true, thalweg.embedded.port=0"
                 + " and an empty thalweg.embedded.data.");
+    }
+
+    private static @Nullable String reasonForMemory(Binder binder, ConfigurableApplicationContext context) {
+        String folder = text(binder, "embedded.data");
+        String database = text(binder, "embedded.database.url");
+        if (!text(binder, "url").isEmpty() || binder.bind("thalweg.embedded.in-memory", Boolean.class).orElse(false)) {
+            return null;
+        } else if (!database.isEmpty()) {
+            boolean clustered = binder.bind("thalweg.embedded.cluster.enabled", Boolean.class)
+                    .orElse(ClassUtils.isPresent(ClusterAddress.CLASS, ServiceForTests.class.getClassLoader()));
+            return clustered || take(database, context) ? null : "another context uses the database";
+        }
+        return folder.isEmpty() ? "no service is configured"
+                : isTakenHere(folder) ? "another context uses the folder " + folder : null;
+    }
+
+    private static synchronized boolean take(String database, ConfigurableApplicationContext context) {
+        Reference<ConfigurableApplicationContext> known = DATABASES.get(database);
+        ConfigurableApplicationContext other = known == null ? null : known.get();
+        if (other != null && other.isActive()) {
+            return false;
+        }
+        DATABASES.put(database, new WeakReference<>(context));
+        return true;
     }
 
     private static String text(Binder binder, String name) {

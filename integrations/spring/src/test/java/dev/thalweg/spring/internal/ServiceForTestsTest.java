@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.spring.ThalwegAutoConfiguration;
+import dev.thalweg.spring.internal.rows.DatabaseServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +53,23 @@ class ServiceForTestsTest {
     @TestPropertySource(properties = {"thalweg.tenant=acme", "thalweg.embedded.database.url=jdbc:postgresql:app"})
     static class DatabaseWithoutKey extends Unconfigured {}
 
+    static class Database implements DynamicPropertyRegistrar {
+        static String url = "";
+
+        @Override
+        public void accept(DynamicPropertyRegistry registry) {
+            registry.add("thalweg.embedded.database.url", () -> url);
+        }
+    }
+
+    @ContextConfiguration(classes = Database.class)
+    @TestPropertySource(properties = {"thalweg.tenant=acme", "thalweg.key=0123456789abcdef0123456789abcdef",
+        "thalweg.embedded.port=0", "thalweg.embedded.cluster.enabled=false"})
+    static class Payroll extends Unconfigured {}
+
+    @TestPropertySource(properties = "thalweg.user=accounting")
+    static class Accounting extends Payroll {}
+
     @AfterEach
     void close() {
         started.forEach(context -> context.markApplicationContextDirty(null));
@@ -69,7 +88,7 @@ class ServiceForTestsTest {
         assertThat(log).doesNotContain("in memory");
 
         ThalwegProperties second = start(Mail.class);
-        assertThat(List.of(second.embedded().inMemory(), second.embedded().ownPort(), second.tenant()))
+        assertThat(List.of(second.embedded().inMemory(), second.embedded().port(), second.tenant()))
                 .isEqualTo(List.of(true, 0, "acme"));
         assertThat(log).containsOnlyOnce("in memory, because another context uses the folder");
 
@@ -78,8 +97,19 @@ class ServiceForTestsTest {
     }
 
     @Test
-    void aDatabaseIsNeverReplaced() {
+    void theDatabaseOfTheFirstContextIsNeverReplaced() {
         assertThatThrownBy(() -> start(DatabaseWithoutKey.class)).hasStackTraceContaining("thalweg.key is not set");
+    }
+
+    @Test
+    @Tag("slow")
+    void theSecondContextOnADatabaseUsesMemoryInsteadOfWaitingForItsDocuments() throws Exception {
+        try (DatabaseServer server = DatabaseServer.postgres()) {
+            Database.url = server.url();
+            assertThat(start(Payroll.class).embedded().inMemory()).isFalse();
+            assertThat(start(Accounting.class).embedded().inMemory()).isTrue();
+            close();
+        }
     }
 
     private ThalwegProperties start(Class<?> test) {

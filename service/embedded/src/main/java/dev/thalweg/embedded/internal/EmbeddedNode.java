@@ -8,6 +8,7 @@ import dev.thalweg.service.cluster.ClusterSettings;
 import dev.thalweg.service.cluster.ServiceCluster;
 import dev.thalweg.service.cluster.internal.ClusterOptions;
 import dev.thalweg.service.cluster.internal.ClusterStatus;
+import dev.thalweg.service.postgres.internal.NodeReleases;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ public final class EmbeddedNode {
     private final ClusterTimes times;
     private final EventLoops loops;
     private final DataSource database;
+    private final Shutdown shutdown;
     private final ServiceCluster cluster;
 
     /** Listens for other nodes, and adds this one to a shutdown. */
@@ -36,6 +39,7 @@ public final class EmbeddedNode {
             Shutdown shutdown) throws IOException {
         this.times = times;
         this.database = database;
+        this.shutdown = shutdown;
         EventLoops given = settings.eventLoops();
         loops = given == null ? new EventLoops(settings.options().eventLoops()) : given;
         if (given == null) {
@@ -104,6 +108,13 @@ public final class EmbeddedNode {
     public @Nullable String warning() {
         Set<String> nodes = cluster.status().disagreeing();
         return nodes.isEmpty() ? null : "The cluster and the database disagree about " + String.join(", ", nodes);
+    }
+
+    /** Publishes the hash of this instance's links, and returns what tells whether all nodes have it. */
+    public BooleanSupplier announceLinks(String hash) {
+        NodeReleases releases = new NodeReleases(database, hash);
+        shutdown.add(Part.RELEASE, releases);
+        return releases::areEqual;
     }
 
     ServiceCluster cluster() {

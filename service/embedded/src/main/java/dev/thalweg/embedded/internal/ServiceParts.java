@@ -20,6 +20,7 @@ import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.WriteHealth;
+import dev.thalweg.service.postgres.internal.DocumentLease;
 import dev.thalweg.service.postgres.internal.OtherServices;
 import dev.thalweg.service.postgres.internal.PostgresAttachments;
 import dev.thalweg.service.retention.Deleted;
@@ -27,6 +28,7 @@ import dev.thalweg.service.retention.Retention;
 import dev.thalweg.service.retention.ServiceSummaries;
 import dev.thalweg.service.retention.internal.CollectionScan;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -48,6 +50,7 @@ public final class ServiceParts {
     private Consumer<SharedJournal> journalOpened = journal -> {};
     private @Nullable DocumentIndex index;
     private @Nullable DataSource tables;
+    private @Nullable DocumentLease lease;
     private @Nullable Duration collectAfter;
 
     private ServiceParts(Shutdown shutdown, ResourceLimits limits, ManagedStore store,
@@ -75,9 +78,6 @@ public final class ServiceParts {
     public static ServiceParts on(Storage storage, Shutdown shutdown, ResourceLimits limits, boolean clustered,
             Consumer<QueuedJournal> opened) throws IOException {
         shutdown.add(Part.STORAGE, storage);
-        if (storage.shared()) {
-            shutdown.add(Part.OTHER_SERVICES, OtherServices.watch(storage.tables(), clustered));
-        }
         BlockingJournal journal = storage.documents() instanceof WriteHealth.Store store
                 ? new WatchedJournal(storage.journal(), store.writeHealth()) : storage.journal();
         ServiceParts parts = new ServiceParts(shutdown, limits, storage.documents(), outcomes -> {
@@ -87,7 +87,22 @@ public final class ServiceParts {
             return queued;
         });
         parts.tables = storage.shared() ? storage.tables() : null;
+        if (storage.shared() && clustered) {
+            shutdown.add(Part.OTHER_SERVICES, OtherServices.watch(storage.tables()));
+        } else if (storage.shared()) {
+            try {
+                parts.lease = DocumentLease.request(storage.tables());
+            } catch (SQLException e) {
+                throw new IOException("cannot look for other services of the database: " + e.getMessage(), e);
+            }
+            shutdown.add(Part.OTHER_SERVICES, parts.lease);
+        }
         return parts;
+    }
+
+    /** Returns why the service leaves the documents to another one, or null if it opens them. */
+    public @Nullable String standby() {
+        return lease == null ? null : lease.problem();
     }
 
     /** Returns the connections of a database that other services can share, or null without one. */
@@ -146,6 +161,9 @@ public final class ServiceParts {
             throws ServerException {
         ThalwegServer server = ThalwegServer.start(settings, store, this::openJournal);
         shutdown.add(Part.SERVER, server);
+        if (lease != null) {
+            lease.follow(problem -> server.standBy(problem != null));
+        }
         if (retention != null) {
             server.replicas().summaries().deleteHistory();
             shutdown.add(Part.RETENTION, Retention.start(store, retention, System::currentTimeMillis, deleted));

@@ -11,6 +11,8 @@ public final class Shutdown {
     public enum Part {
         /** {@code /ready} fails first, so that load balancers send new clients elsewhere. */
         READINESS,
+        /** The row in the database that shows other nodes which links this one has. */
+        RELEASE,
         /** The clients of an embedded service that are in other processes. */
         REMOTE_CLIENTS,
         /** Listeners of edits catch up while they can still open documents. */

@@ -27,25 +27,40 @@ class OtherServicesTest {
     @Test
     @SuppressWarnings("try") // the services only have to run
     void runningServicesAreReportedAndKilledOnesAreNot() throws Exception {
-        List<String> ofFirst = new CopyOnWriteArrayList<>();
         List<String> ofNode = new CopyOnWriteArrayList<>();
         try (PostgresDatabase database = PostgresDatabase.open(TestDatabase.create())) {
             DataSource rows = database.pool();
             execute(rows, "INSERT INTO single_service VALUES ('a', 'killed', now() - interval '3 seconds')");
-            try (OtherServices first = OtherServices.watch(rows, false, ofFirst::add);
-                    OtherServices node = OtherServices.watch(rows, true, ofNode::add)) {
-                assertThat(ofFirst).isEmpty();
+            try (DocumentLease first = DocumentLease.request(rows);
+                    OtherServices node = OtherServices.watch(rows, ofNode::add)) {
+                await().atMost(LIMIT).until(() -> !ofNode.isEmpty());
+                assertThat(ofNode).singleElement().asString().startsWith(PROCESS);
                 await().atMost(LIMIT).until(() -> {
                     execute(rows, "INSERT INTO cluster_node (address, seen) VALUES ('10.0.0.1:7072', now())"
                             + " ON CONFLICT (address) DO UPDATE SET seen = now()");
-                    return !ofFirst.isEmpty() && !ofNode.isEmpty();
+                    return first.problem() != null;
                 });
-                assertThat(ofFirst).containsExactly("node 10.0.0.1:7072 of a cluster");
-                assertThat(ofNode).singleElement().asString().startsWith(PROCESS);
+                assertThat(first.problem()).contains("node 10.0.0.1:7072 of a cluster");
                 execute(rows, "DELETE FROM cluster_node");
                 await().atMost(LIMIT).until(() -> OtherServices.running(rows).equals(ofNode));
             }
             assertThat(OtherServices.running(rows)).isEmpty();
+        }
+    }
+
+    @Test
+    void nodesHaveOneReleaseOnlyIfEachAnnouncesTheSameLinks() throws Exception {
+        try (PostgresDatabase database = PostgresDatabase.open(TestDatabase.create());
+                NodeReleases own = new NodeReleases(database.pool(), "second")) {
+            execute(database.pool(), "INSERT INTO cluster_node (address, seen)"
+                    + " VALUES ('a:1', now() + interval '1 hour'), ('b:1', now() + interval '1 hour')");
+            assertThat(own.areEqual()).as("beside a node that announces nothing").isFalse();
+            try (NodeReleases other = new NodeReleases(database.pool(), "first")) {
+                assertThat(List.of(own.areEqual(), other.areEqual())).containsOnly(false);
+            }
+            try (NodeReleases other = new NodeReleases(database.pool(), "second")) {
+                assertThat(List.of(own.areEqual(), other.areEqual())).containsOnly(true);
+            }
         }
     }
 }

@@ -17,6 +17,7 @@ import dev.thalweg.jvm.comments.ReviewEvents;
 import dev.thalweg.jvm.comments.Target;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
@@ -75,7 +76,8 @@ final class OldDocumentRun {
             try (PostgresDatabase database = PostgresDatabase.open(at(port.port()));
                     PostgresStore store = new PostgresStore(database);
                     ThalwegServer server = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0),
-                            store);
+                            store,
+                            outcomes -> new MemoryJournal());
                     ThalwegClient client = ThalwegClient
                             .at(server.access(DocumentAccess.manager(KEY.tenantId(), "backend")))) {
                 run.use(server, client);
@@ -125,7 +127,7 @@ final class OldDocumentRun {
                 require(events.tryAcquire(5, TimeUnit.MINUTES), true);
             };
             time("first event of a new projection", () -> {
-                running.add(client.project(ReviewEvents.of("inbox", "comments", ID::equals)
+                running.add(client.project(ReviewEvents.of("inbox", "comments", ID::equals).since(Instant.EPOCH)
                         .onComment(event -> events.release()).projection().withPause(Duration.ZERO)));
                 comment.run();
             });

@@ -1,8 +1,6 @@
 package dev.thalweg.service.postgres.internal;
 
 import dev.thalweg.jvm.internal.SafeLog;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,17 +11,16 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 
-/** Reports services that use the same database as this one without forming a cluster with it. */
+/** Finds the services that use a database, for a node of a cluster or for a command. */
 /*
  * A service without a cluster renews a row in single_service, as nodes do in cluster_node. Only a row that changes belongs
- * to a running service: one that was killed leaves its row behind. A lock would not work through a pooler.
+ * to a running service: one that was killed leaves its row behind.
  */
 public final class OtherServices implements AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(OtherServices.class);
@@ -31,40 +28,35 @@ public final class OtherServices implements AutoCloseable {
     private static final int RECENT_SECONDS = 2 * RENEW_SECONDS;
     private static final int POLL_MILLIS = 200;
     private static final String RECENT = " seen > clock_timestamp() - interval '" + RECENT_SECONDS + " seconds'";
-    private static final String SINGLE = "SELECT id, name, seen FROM single_service WHERE id <> ? AND" + RECENT;
+    private static final String SINGLE = "SELECT id, name, seen FROM single_service WHERE" + RECENT;
     private static final String NODES = "SELECT address, 'node ' || address || ' of a cluster', seen"
             + " FROM cluster_node WHERE" + RECENT;
 
     private final DataSource database;
-    private final boolean clustered;
+    private final String query;
     private final Consumer<String> report;
-    private final String id = UUID.randomUUID().toString();
-    private final String name = "process " + ProcessHandle.current().pid() + " on " + host();
     private final ScheduledExecutorService thread = Executors
             .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("thalweg-services").daemon().factory());
     private final Set<String> reported = new HashSet<>();
     /* When the other services last renewed their rows. */
     private Map<String, String> seen = Map.of();
-    private boolean closed;
 
-    private OtherServices(DataSource database, boolean clustered, Consumer<String> report) {
+    private OtherServices(DataSource database, String query, Consumer<String> report) {
         this.database = database;
-        this.clustered = clustered;
+        this.query = query;
         this.report = report;
     }
 
     /**
-     * Writes a warning for each service that is running now or starts later. Takes up to four seconds if another one
-     * has just been active.
-     *
-     * @param clustered whether this service is a node of a cluster
+     * Warns a node of a cluster of each service that opens documents beside the cluster, as those of earlier releases do.
+     * Others give up their {@link DocumentLease}.
      */
-    public static OtherServices watch(DataSource database, boolean clustered) {
-        return watch(database, clustered, other -> LOG.log(System.Logger.Level.WARNING, "Another service uses this"
-                + " database, but is not in a cluster with this one: " + other + ". Clients of one service do not"
-                + " receive the edits that clients of the other make. Stop one of them, or set --cluster on all. Instances"
-                + " of an application need the dependency dev.thalweg:thalweg-service-cluster, and without Spring Boot"
-                + " a call of cluster() on the builder."));
+    public static OtherServices watch(DataSource database) {
+        return watch(database,
+                other -> LOG.log(System.Logger.Level.WARNING, "Another service uses this database, but is"
+                        + " not in a cluster with this one: " + other
+                        + ". Clients of one service do not receive the edits that"
+                        + " clients of the other make. Stop that service."));
     }
 
     /**
@@ -73,32 +65,17 @@ public final class OtherServices implements AutoCloseable {
      */
     public static List<String> running(DataSource database) throws SQLException {
         List<String> found = new ArrayList<>();
-        OtherServices others = new OtherServices(database, false, found::add);
+        OtherServices others = new OtherServices(database, SINGLE + " UNION ALL " + NODES, found::add);
         others.thread.shutdown();
         others.awaitCertainty();
         return found;
     }
 
-    static OtherServices watch(DataSource database, boolean clustered, Consumer<String> report) {
-        OtherServices others = new OtherServices(database, clustered, report);
-        others.update("DELETE FROM single_service WHERE seen < clock_timestamp() - interval '1 hour'");
-        others.renew();
-        try {
-            others.awaitCertainty();
-        } catch (SQLException e) {
-            failed(e);
-        }
+    static OtherServices watch(DataSource database, Consumer<String> report) {
+        OtherServices others = new OtherServices(database, SINGLE + " AND NOT waiting", report);
         var unused = others.thread.scheduleWithFixedDelay(others::check, RENEW_SECONDS, RENEW_SECONDS,
                 TimeUnit.SECONDS);
         return others;
-    }
-
-    private static String host() {
-        try {
-            return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException e) {
-            return "a machine without a name";
-        }
     }
 
     private void awaitCertainty() throws SQLException {
@@ -113,19 +90,11 @@ public final class OtherServices implements AutoCloseable {
     }
 
     private void check() {
-        renew();
         try {
             var unused = look();
         } catch (SQLException e) {
-            failed(e);
-        }
-    }
-
-    private synchronized void renew() {
-        if (!clustered && !closed) {
-            update("INSERT INTO single_service (id, name, seen, compression, attachments)"
-                    + " VALUES (?, ?, clock_timestamp(), true, true)"
-                    + " ON CONFLICT (id) DO UPDATE SET seen = excluded.seen", id, name);
+            // Outages are reported by the store.
+            LOG.log(System.Logger.Level.DEBUG, "The other services of the database cannot be determined", e);
         }
     }
 
@@ -133,9 +102,7 @@ public final class OtherServices implements AutoCloseable {
     private boolean look() throws SQLException {
         Map<String, String> now = new HashMap<>();
         try (Connection connection = database.getConnection();
-                PreparedStatement select = connection
-                        .prepareStatement(clustered ? SINGLE : SINGLE + " UNION ALL " + NODES)) {
-            select.setString(1, id);
+                PreparedStatement select = connection.prepareStatement(query)) {
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
                     String other = rows.getString(1);
@@ -151,32 +118,8 @@ public final class OtherServices implements AutoCloseable {
         return reported.containsAll(now.keySet());
     }
 
-    private void update(String sql, String... values) {
-        try (Connection connection = database.getConnection();
-                PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                statement.setString(i + 1, values[i]);
-            }
-            statement.executeUpdate();
-        } catch (SQLException e) {
-            failed(e);
-        }
-    }
-
-    private static void failed(SQLException error) {
-        // Outages are reported by the store.
-        LOG.log(System.Logger.Level.DEBUG, "The other services of the database cannot be determined", error);
-    }
-
-    /** Removes the row of this service. */
     @Override
     public void close() {
         thread.shutdownNow();
-        synchronized (this) {
-            closed = true;
-        }
-        if (!clustered) {
-            update("DELETE FROM single_service WHERE id = ?", id);
-        }
     }
 }
