@@ -88,8 +88,17 @@ final class DocumentRights {
         }
         if (known == null && incarnation(key) == FUTURE) {
             members.add(key, FUTURE, userId);
+        } else if (known != null && isClaimedByOther(known, userId)) {
+            // This user is about to create the document, and a local-first one does not tell who has.
+            members.remove(key, FUTURE);
+            members.add(key, FUTURE, known.creator());
         }
         return inTenant;
+    }
+
+    /* Whoever has shared an unused id must not pass its guests to the document of another user. */
+    private static boolean isClaimedByOther(Known known, String userId) {
+        return known.incarnation() == FUTURE && known.creator() != null && !known.creator().equals(userId);
     }
 
     /** Returns what is known about a document, after removing what belonged to an earlier one with its id. */
@@ -137,6 +146,11 @@ final class DocumentRights {
 
     /** Records the creator of a new service document. One that a backend has created for other users has none. */
     void created(DocumentKey key, String userId) throws SQLException {
+        Known claimed = canShare(key.documentId()) ? members.known(key) : null;
+        if (claimed != null && isClaimedByOther(claimed, userId) && members.role(key, userId) == null
+                && !hasLocalFirst(key)) {
+            members.remove(key, FUTURE);
+        }
         // Otherwise a member could take over a local-first document by creating a service document with its id.
         if (canShare(key.documentId()) && (current(key) != null || accounts.user(userId) != null)
                 && !hasLocalFirst(key)) {

@@ -152,6 +152,31 @@ class DocumentMembersTest {
     }
 
     @Test
+    void theGuestsOfAnUnusedIdReachOnlyTheDocumentOfTheirHost() throws Exception {
+        User host = tenant.member("member");
+        User other = tenant.member("member");
+        User guest = tenant.user();
+        List<String> invitations = new ArrayList<>();
+        for (String document : List.of("own", "salaries", "diary")) {
+            tenant.token(host.session(), document);
+            tenant.share(host.session(), document, guest, "viewer").is(200);
+            invitations.add(invite(host, document, "member").is(201).string("invitation"));
+        }
+        String earlier = tenant.token(guest.session(), "salaries");
+
+        tenant.create(host.session(), "own");
+        tenant.create(other.session(), "salaries");
+        tenant.write(other.session(), "diary");
+
+        read("own", tenant.token(guest.session(), "own")).is(200);
+        join(guest, invitations.get(0)).is(200);
+        read("salaries", earlier).is(403);
+        for (String invitation : invitations.subList(1, 3)) {
+            join(guest, invitation).is(404);
+        }
+    }
+
+    @Test
     void onlyTheCreatorOfAnIdManagesIt() throws Exception {
         User creator = tenant.member("member");
         User other = tenant.member("member");
