@@ -199,6 +199,17 @@ public final class RowLink {
     }
 
     /**
+     * Confirms that documents may have some attributes as plain text, and with them their history and their backups. A
+     * link does not start with an attribute that its column may encrypt: one with a {@code @ColumnTransformer}, or with a
+     * converter to a string or to bytes. Enums and booleans are exempt.
+     *
+     * @param paths of components or texts. That of a list or a nested record includes everything in it
+     */
+    public RowLink allowPlainText(String... paths) {
+        return with(copy -> copy.plainText.addAll(List.of(paths)));
+    }
+
+    /**
      * Rejects edits of some components. For a list or a nested record, that includes everything in it.
      *
      * <p>In a new row, such a component must be absent, empty, zero, {@code false}, or the value that the row gets
@@ -291,6 +302,9 @@ public final class RowLink {
      *
      * <p>Set the tenant, run the work, and reset the tenant. Polls have no {@code Authentication}. If both methods of
      * your {@link Rows} filter by {@code tenantId()}, pass {@code (tenant, work) -> work.run()}.
+     *
+     * <p>A scope cannot enable Hibernate's {@code @Filter}. If the root has one that takes a number, a text or a UUID,
+     * the link also needs {@link #tenantAttribute}.
      *
      * @param scope gets the id of the tenant and the transaction, which it must run on the calling thread
      */

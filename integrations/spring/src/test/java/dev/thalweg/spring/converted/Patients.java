@@ -8,8 +8,13 @@ import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Version;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import java.util.List;
 import org.hibernate.annotations.ColumnTransformer;
+import org.hibernate.annotations.Filter;
+import org.hibernate.annotations.FilterDef;
+import org.hibernate.annotations.ParamDef;
 import org.hibernate.type.YesNoConverter;
 
 /** An entity whose columns differ from its attributes. Its package has a converter for all texts. */
@@ -30,6 +35,38 @@ public final class Patients {
 
     @Converter(autoApply = true)
     public static class AllReversed extends Reversed {}
+
+    public static class Days implements AttributeConverter<LocalDate, byte[]> {
+        @Override
+        public byte[] convertToDatabaseColumn(LocalDate day) {
+            return day == null ? null : day.toString().getBytes(StandardCharsets.UTF_8);
+        }
+
+        @Override
+        public LocalDate convertToEntityAttribute(byte[] column) {
+            return column == null ? null : LocalDate.parse(new String(column, StandardCharsets.UTF_8));
+        }
+    }
+
+    @Entity(name = "Bed")
+    @FilterDef(name = "inUse", parameters = @ParamDef(name = "used", type = Boolean.class))
+    @Filter(name = "inUse", condition = "used = :used")
+    public static class Bed {
+        @Id
+        long id;
+        int floor;
+        boolean used;
+    }
+
+    @Entity(name = "Ward")
+    @FilterDef(name = "ofClinic", parameters = @ParamDef(name = "clinic", type = Long.class))
+    @Filter(name = "ofClinic", condition = "clinic = :clinic")
+    public static class Ward {
+        @Id
+        long id;
+        int floor;
+        long clinic;
+    }
 
     @Embeddable
     public static class Insurance {
@@ -53,6 +90,8 @@ public final class Patients {
         String phone;
         @Convert(converter = YesNoConverter.class)
         boolean admitted;
+        @Convert(converter = Days.class)
+        LocalDate born;
         Insurance insurance;
         @ElementCollection
         List<String> allergies;

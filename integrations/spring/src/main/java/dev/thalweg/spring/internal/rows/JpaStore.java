@@ -60,6 +60,7 @@ final class JpaStore implements RowStore {
         EntityType<?> type = factory.getMetamodel().entity(entity);
         table.all().forEach(each -> mappings.put(each, new EntityMapping(link, each, type, mappings.get(each.parent))));
         root = mapping(table);
+        EntityChecks.require(link, mappings.values(), factory);
         for (EntityMapping mapping : mappings.values()) {
             classes.put(mapping.table, new RowClasses(mapping, factory.getMetamodel()));
             unlinked.put(mapping.table, UnlinkedAttributes.of(mapping, factory.getMetamodel()));
@@ -108,7 +109,7 @@ final class JpaStore implements RowStore {
 
     @Override
     public List<String> warnings() {
-        return mappings.values().stream().flatMap(mapping -> Stream.concat(EntityWarnings.of(mapping, factory).stream(),
+        return mappings.values().stream().flatMap(mapping -> Stream.concat(EntityWarnings.of(mapping).stream(),
                 new RequiredAttributes(mapping).warnings(link.tenantScope == null ? factory : null))).toList();
     }
 

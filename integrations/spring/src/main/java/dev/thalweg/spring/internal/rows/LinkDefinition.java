@@ -69,6 +69,7 @@ public final class LinkDefinition {
     public final Map<String, Reference<?>> references = new HashMap<>();
     public final Map<String, TextFormat> texts = new HashMap<>();
     public final Set<String> simplified = new HashSet<>();
+    public final Set<String> plainText = new HashSet<>();
     public final List<Hook<?>> hooks = new ArrayList<>();
     public @Nullable Function<Authentication, Authentication> author;
     public boolean encodesKeys;
@@ -98,6 +99,7 @@ public final class LinkDefinition {
         copy.references.putAll(references);
         copy.texts.putAll(texts);
         copy.simplified.addAll(simplified);
+        copy.plainText.addAll(plainText);
         copy.hooks.addAll(hooks);
         copy.author = author;
         copy.encodesKeys = encodesKeys;
