@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * <p>The type is a rule, too: a changed value that it cannot read is rejected before the function is called.
  *
  * <p>The function does not see upgrades: the addition of a part that the type declares, and a schema of a tree that allows
- * nothing new except what the type declares. It is not called for an edit without other changes, unless that creates the
+ * nothing new except what the type declares. It is not called for an edit that only upgrades, unless that creates the
  * document. It still sees the content of a new part.
  *
  * <p>Pass rules to the builder of the embedded service or to the in-memory service, or declare them as Spring beans.

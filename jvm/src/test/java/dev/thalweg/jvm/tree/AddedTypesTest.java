@@ -64,7 +64,9 @@ class AddedTypesTest {
         third.root().set("todo", List.of(new Rule(2)));
         assertThat(third.root().array("todo", Item.class).node().type()).isEqualTo(CARDS);
         assertThat(third.root().value().todo()).containsExactly(new Rule(2));
-        assertThatThrownBy(second::upgradeSchema).hasMessageContaining("board.Rule");
+        TreeSchema latest = tree.schema();
+        second.upgradeSchema();
+        assertThat(tree.schema()).isSameAs(latest);
     }
 
     @Test

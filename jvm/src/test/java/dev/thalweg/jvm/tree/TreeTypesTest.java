@@ -128,10 +128,10 @@ class TreeTypesTest {
         newer.upgradeSchema();
         newer.root().set("owner", "Ada");
 
+        older.upgradeSchema();
         older.root().update(card -> new Card("Sand"));
 
         assertThat(newer.root().value()).isEqualTo(new NewCard("Sand", Optional.of("Ada")));
-        assertThatThrownBy(older::upgradeSchema).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(TypedTree.over(older.tree(), TreeTypes.of("bored", Card.class))::root)
                 .hasMessageEndingWith("the node has the type board.Card, but the program expects bored.Card");
     }

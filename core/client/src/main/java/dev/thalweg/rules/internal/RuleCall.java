@@ -49,7 +49,8 @@ final class RuleCall<T> implements Edit<T> {
     @Nullable
     Rejection run() {
         try {
-            if (!changes.isEmpty() || creates()) {
+            // An edit can have no changes at all, such as the upload of an attachment.
+            if (!changes.isEmpty() || subject.changes.changes().isEmpty() || creates()) {
                 typed.rule().check(this);
             }
         } catch (RuntimeException e) {
