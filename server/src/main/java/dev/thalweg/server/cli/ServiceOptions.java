@@ -179,9 +179,13 @@ public final class ServiceOptions {
      * @param demo whether tokens that are signed with a secret key are issued to everyone
      */
     public List<String> notices(boolean demo) {
+        return Notices.of(host, !isLoopback(), keys(), demo, !origins.isEmpty());
+    }
+
+    /** Returns whether only programs on this machine can connect to the address on which the service listens. */
+    public boolean isLoopback() {
         try {
-            boolean remote = !InetAddress.getByName(host).isLoopbackAddress();
-            return Notices.of(host, remote, keys(), demo, !origins.isEmpty());
+            return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("--host must be an address of this machine, was '" + host + "'", e);
         }

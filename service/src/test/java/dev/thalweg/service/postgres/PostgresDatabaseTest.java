@@ -114,6 +114,18 @@ class PostgresDatabaseTest {
         }
     }
 
+    @Test
+    void aNewInstallationRefusesTheDefaultSchemaOfItsUser() throws Exception {
+        PostgresSettings settings = TestDatabase.create();
+        PostgresSettings hiding = with(settings, "currentSchema=" + settings.user());
+        assertThatThrownBy(() -> PostgresDatabase.open(hiding)).isInstanceOf(StoreException.class)
+                .hasMessageContainingAll("finds them empty", "currentSchema");
+        assertThat(query(plain(settings), "SELECT current_schema()")).isEqualTo("public");
+
+        released(settings, settings.user()).migrate();
+        PostgresDatabase.open(hiding).close();
+    }
+
     /* Returns the schema of the service of an application, given the schemas in the URLs of both. */
     private static String schemaBeside(PostgresSettings settings, String named, String own) throws Exception {
         String url = PostgresUrl.inApplication(with(settings, "currentSchema=" + named).url(),

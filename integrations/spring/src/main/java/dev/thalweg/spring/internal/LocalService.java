@@ -7,7 +7,6 @@ import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.server.ServerException;
-import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.auth.internal.Revocation;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.internal.StartFailure;
@@ -35,19 +34,19 @@ final class LocalService implements Service {
     private final EmbeddedService service;
     private final ThalwegClient client;
     private final boolean hasRules;
+    private final PortChoice port;
     private final EditEvents events;
 
     LocalService(ThalwegProperties properties, Environment environment, TenantKey key, EditEvents events,
-            List<EmbeddedServiceCustomizer> customizers) {
+            PortChoice port, List<EmbeddedServiceCustomizer> customizers) {
         requireNetty(LocalService.class.getClassLoader());
         this.events = events;
+        this.port = port;
         EmbeddedService.Builder builder = builder(properties, environment, key.value)
                 .onEdit(events::publishWhenStarted);
         customizers.forEach(customizer -> customizer.customize(builder));
         hasRules = builder.registered().rules() > 0;
-        if (properties.sharesPort()) {
-            builder.settings(LocalService::requireNoTls);
-        }
+        builder.settings(port::apply);
         try {
             service = builder.start();
         } catch (ServerException e) {
@@ -57,7 +56,7 @@ final class LocalService implements Service {
         key.keep();
         client = service.client(properties.user());
         LOG.info("Thalweg service started at "
-                + (properties.sharesPort() ? "the path " + properties.path() : service.address())
+                + (port.isShared() ? "the path " + properties.path() : service.address())
                 + (properties.embedded().inMemory() ? "; its documents are lost when it stops" : ""));
     }
 
@@ -72,14 +71,6 @@ final class LocalService implements Service {
                             + " import io.netty:netty-bom:" + NETTY + " before it. A remote service (thalweg.url) works"
                             + " with any Netty.");
         }
-    }
-
-    private static ServerSettings requireNoTls(ServerSettings settings) {
-        if (settings.tls() != null) {
-            throw new SetupException("The embedded Thalweg service has TLS files, but shares the application's port.",
-                    "Use the properties server.ssl instead, or remove thalweg.embedded.shared-port.");
-        }
-        return settings;
     }
 
     /** Returns whether an application with PostgreSQL forms a cluster. */
@@ -101,16 +92,21 @@ final class LocalService implements Service {
         ThalwegProperties.Database database = embedded.database();
         EmbeddedService.Builder builder = EmbeddedService.builder();
         set("tenant", () -> builder.tenant(properties.tenant(), key));
-        set("embedded.host", () -> builder.host(embedded.host()).port(embedded.ownPort()));
+        if (!embedded.host().isEmpty()) {
+            set("embedded.host", () -> builder.host(embedded.host()));
+        }
+        if (embedded.port() != null) {
+            builder.port(embedded.port());
+        }
         set("embedded.origins", () -> builder.origins(embedded.origins()));
         set("embedded.listener-threads", () -> builder.listenerThreads(embedded.listenerThreads()));
         Duration retention = embedded.retention();
-        if (retention != null && !isAmbiguous(environment, "thalweg.embedded.retention")) {
-            set("embedded.retention", () -> builder.retention(retention));
+        if (retention != null) {
+            setAge("embedded.retention", environment, () -> builder.retention(retention));
         }
         Duration collectAfter = embedded.collectAfter();
-        if (collectAfter != null && !isAmbiguous(environment, "thalweg.embedded.collect-after")) {
-            set("embedded.collect-after", () -> builder.collectAfter(collectAfter));
+        if (collectAfter != null) {
+            setAge("embedded.collect-after", environment, () -> builder.collectAfter(collectAfter));
         }
         if (embedded.inMemory()) {
             builder.inMemory();
@@ -135,8 +131,12 @@ final class LocalService implements Service {
         return builder;
     }
 
-    private static boolean isAmbiguous(Environment environment, String property) {
-        return DoubtfulSettings.isAmbiguous(property, Binder.get(environment).bind(property, String.class).orElse(""));
+    private static void setAge(String property, Environment environment, Runnable setter) {
+        set(property, () -> {
+            DoubtfulSettings.requireUnambiguous("it",
+                    Binder.get(environment).bind("thalweg." + property, String.class).orElse(""));
+            setter.run();
+        });
     }
 
     private static void set(String property, Runnable setter) {
@@ -179,6 +179,11 @@ final class LocalService implements Service {
     @Override
     public PageContents contents(DocumentTokens tokens) {
         return new PageContents(service, tokens);
+    }
+
+    @Override
+    public boolean sharesPort() {
+        return port.isShared();
     }
 
     @Override

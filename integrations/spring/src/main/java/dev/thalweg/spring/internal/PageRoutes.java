@@ -41,6 +41,7 @@ public final class PageRoutes {
     private final DocumentTokens.Logins logins;
     private final List<RowLink> links;
     private final String address;
+    private final boolean sharesPort;
     private final @Nullable PageContents contents;
     private final boolean hasSecurityFilters;
     private final AtomicBoolean warned = new AtomicBoolean();
@@ -52,6 +53,7 @@ public final class PageRoutes {
         this.tokens = tokens;
         this.logins = logins;
         address = service.address();
+        sharesPort = service.sharesPort();
         contents = service.contents(tokens);
         this.hasSecurityFilters = hasSecurityFilters;
     }
@@ -159,7 +161,7 @@ public final class PageRoutes {
         if (!properties.publicUrl().isEmpty()) {
             return properties.publicUrl();
         }
-        if (properties.sharesPort()) {
+        if (sharesPort) {
             // A path, so that pages use the scheme and host that they know, whatever proxies are in between.
             return request.servletRequest().getContextPath() + properties.path();
         }

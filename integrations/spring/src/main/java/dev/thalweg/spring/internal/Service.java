@@ -55,6 +55,11 @@ sealed interface Service extends AutoCloseable permits LocalService, RemoteServi
 
     Status status();
 
+    /** Returns whether clients reach the service through the port of the application. */
+    default boolean sharesPort() {
+        return false;
+    }
+
     /** Returns whether the service runs rules of the application. */
     default boolean hasRules() {
         return false;

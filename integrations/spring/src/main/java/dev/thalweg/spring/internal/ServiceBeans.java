@@ -32,7 +32,6 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
@@ -114,10 +113,12 @@ public final class ServiceBeans {
 
     /* Closed as a bean only if the application fails to start, and otherwise by ServiceLifecycle. */
     @Bean
-    Service thalwegService(ThalwegProperties properties, TenantKey key, EditEvents events, Environment environment,
-            ObjectProvider<EmbeddedServiceCustomizer> customizers, RowLinks links) {
+    Service thalwegService(ThalwegProperties properties, TenantKey key, EditEvents events,
+            ConfigurableApplicationContext context, ObjectProvider<EmbeddedServiceCustomizer> customizers,
+            RowLinks links) {
         if (properties.url().isEmpty()) {
-            LocalService local = new LocalService(properties, environment, key, events,
+            LocalService local = new LocalService(properties, context.getEnvironment(), key, events,
+                    new PortChoice(properties, context.containsBean(WebBeans.SHARED_PORT)),
                     Stream.concat(customizers.orderedStream(), Stream.<EmbeddedServiceCustomizer>of(links::customize))
                             .toList());
             links.attach(local.embedded());

@@ -1,7 +1,6 @@
 package dev.thalweg.spring.internal;
 
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.server.ThalwegServer;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -27,13 +26,13 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
             "api", "health");
 
     private final String path;
-    private final Supplier<ThalwegServer> server;
+    private final Supplier<LocalService> service;
     private final FeatureRoutes features;
 
-    SharedPortFilter(String path, Supplier<ThalwegServer> server, FeatureRoutes features) {
+    SharedPortFilter(String path, Supplier<LocalService> service, FeatureRoutes features) {
         this.features = features;
         this.path = path;
-        this.server = server;
+        this.service = service;
     }
 
     @Override
@@ -42,7 +41,8 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
         // Not decoded, so that the service reads what the client has sent.
         String uri = request.getRequestURI();
         String prefix = request.getContextPath() + path;
-        if (!uri.startsWith(prefix + "/") || isOfStarter(uri.substring(prefix.length()))) {
+        if (!uri.startsWith(prefix + "/") || isOfStarter(uri.substring(prefix.length()))
+                || !service.get().sharesPort()) {
             chain.doFilter(request, response);
             return;
         }
@@ -82,7 +82,7 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
     private void forward(HttpServletRequest request, HttpServletResponse response, String target, boolean upgrade)
             throws IOException, ServletException {
         ForwardedRequest forwarded = new ForwardedRequest(request);
-        if (!server.get().accept(forwarded.channel())) {
+        if (!service.get().embedded().server().accept(forwarded.channel())) {
             unavailable(response);
             return;
         }

@@ -35,16 +35,11 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
             + " (PostgreSQL), thalweg.embedded.in-memory=true and thalweg.url (a remote service).";
 
     record Embedded(@DefaultValue("") String data, @DefaultValue Database database, boolean inMemory,
-            @DefaultValue("127.0.0.1") String host, @Nullable Integer port, boolean sharedPort,
+            @DefaultValue("") String host, @Nullable Integer port, @Nullable Boolean sharedPort,
             @DefaultValue List<String> origins, @Nullable @DurationUnit(ChronoUnit.DAYS) Duration retention,
             @Nullable @DurationUnit(ChronoUnit.DAYS) Duration collectAfter, @DefaultValue Cluster cluster,
             boolean traceRules, @DefaultValue S3 s3, @DefaultValue("1") int listenerThreads,
-            @Nullable Integer linkConnections) {
-        /** Returns the port of the service itself. Beside a shared one, a fixed port could only be in the way. */
-        int ownPort() {
-            return port != null ? port : sharedPort ? 0 : 7070;
-        }
-    }
+            @Nullable Integer linkConnections) {}
 
     /** @param enabled null for whether the application has the dependency */
     record Cluster(@Nullable Boolean enabled, @DefaultValue("") String host, int port,
@@ -153,8 +148,8 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
             throw new SetupException("thalweg.webhook-secret is set, but an embedded service needs no webhooks.",
                     "Remove it, or set thalweg.url.");
         }
-        if (embedded.ownPort() < 0 || embedded.ownPort() > 65_535) {
-            throw new SetupException("thalweg.embedded.port is " + embedded.ownPort() + ".",
+        if (embedded.port() != null && (embedded.port() < 0 || embedded.port() > 65_535)) {
+            throw new SetupException("thalweg.embedded.port is " + embedded.port() + ".",
                     "Set it to a port from 1 to 65535, or to 0 for any free one.");
         }
         if (embedded.linkConnections() != null && embedded.linkConnections() < 1) {
@@ -209,11 +204,6 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
         }
         throw new SetupException("thalweg." + name + " is '" + value.replaceFirst("//.*@", "//…@") + "'.",
                 "Set it to " + expected + ", without a user or a query.");
-    }
-
-    /** Returns whether clients reach an embedded service through the port of the application. */
-    boolean sharesPort() {
-        return url.isEmpty() && embedded.sharedPort();
     }
 
     /** Returns whether a value contains a secret, as a command line or {@code SPRING_APPLICATION_JSON} does. */

@@ -1,6 +1,5 @@
 package dev.thalweg.spring.internal;
 
-import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.spring.RowLink;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -13,7 +12,6 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
@@ -24,6 +22,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 @ConditionalOnClass(name = WebBeans.MVC)
 public final class WebBeans {
     static final String MVC = "org.springframework.web.servlet.DispatcherServlet";
+    static final String SHARED_PORT = "thalwegSharedPort";
 
     WebBeans() {}
 
@@ -38,20 +37,21 @@ public final class WebBeans {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return new ServiceBeans.OnEmbedded().matches(context, metadata)
-                    && context.getEnvironment().getProperty("thalweg.embedded.shared-port", Boolean.class, false);
+                    && context.getEnvironment().getProperty("thalweg.embedded.shared-port", Boolean.class,
+                            PortChoice.hasTomcat());
         }
     }
 
     /* Filters are created with the web server. The service, and the beans that it needs, must not be that early. */
-    @Bean
+    @Bean(SHARED_PORT)
     @Conditional(OnSharedPort.class)
-    SharedPortFilter thalwegSharedPort(ThalwegProperties properties, ObjectProvider<EmbeddedService> service,
+    SharedPortFilter thalwegSharedPort(ThalwegProperties properties, ObjectProvider<Service> service,
             FeatureRoutes features) {
-        if (!ClassUtils.isPresent("org.apache.coyote.UpgradeToken", WebBeans.class.getClassLoader())) {
+        if (!PortChoice.hasTomcat()) {
             throw new SetupException("thalweg.embedded.shared-port needs Tomcat.",
                     "Use Spring Boot's default web server, or remove the property.");
         }
-        return new SharedPortFilter(properties.path(), SingletonSupplier.of(() -> service.getObject().server()),
+        return new SharedPortFilter(properties.path(), SingletonSupplier.of(() -> (LocalService) service.getObject()),
                 features);
     }
 

@@ -12,6 +12,8 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.ServerOptions;
+import dev.thalweg.server.ServerSettings;
 import dev.thalweg.spring.ThalwegAutoConfiguration;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
@@ -26,11 +28,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.mock.env.MockEnvironment;
 
 class SetupTest {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
@@ -54,6 +58,8 @@ class SetupTest {
             tenant=a embedded.in-memory=true embedded.port=70000                 | thalweg.embedded.port is 70000
             tenant=a embedded.in-memory=true embedded.origins=app                | thalweg.embedded.origins is invalid
             tenant=a embedded.in-memory=true embedded.retention=0                | thalweg.embedded.retention is invalid
+            tenant=a embedded.in-memory=true embedded.retention=6M               | 6 minutes or 6 months
+            tenant=a embedded.in-memory=true embedded.collectAfter=6M            | 6 minutes or 6 months
             tenant=a embedded.in-memory=true embedded.cluster.enabled=true       | share no database
             tenant=a embedded.in-memory=true embedded.collect-after=0            | thalweg.embedded.collect-after is invalid
             tenant=a embedded.in-memory=true embedded.listener-threads=0         | thalweg.embedded.listener-threads is invalid
@@ -91,11 +97,23 @@ class SetupTest {
     }
 
     @Test
-    void aRetentionThatCouldMeanMonthsIsNotApplied() {
-        // As minutes, this would be refused.
-        runner.withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true", "thalweg.embedded.port=0",
-                "thalweg.embedded.retention=0M", "thalweg.embedded.collectAfter=0M")
-                .run(context -> assertThat(context).hasNotFailed());
+    void theServiceSharesThePortOfTomcatUnlessItHasAnAddress() {
+        var plain = runner.withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true");
+        plain.run(context -> {
+            assertThat(context.getBean(Service.class).sharesPort()).isTrue();
+            assertThat(context.getBean(Service.class).address()).doesNotContain(":7070/");
+        });
+        for (String property : List.of("embedded.port=7070", "embedded.host=127.0.0.1", "public-url=/documents",
+                "embedded.shared-port=false")) {
+            // Only the choice is made, because another program may have that port.
+            PortChoice choice = new PortChoice(Binder
+                    .get(new MockEnvironment().withProperty("thalweg.tenant", "a")
+                            .withProperty("thalweg.embedded.in-memory", "true")
+                            .withProperty("thalweg." + property.split("=", 2)[0], property.split("=", 2)[1]))
+                    .bind("thalweg", ThalwegProperties.class).get(), true);
+            assertThat(choice.apply(ServerSettings.of(ServerOptions.DEFAULT)).options().port()).isEqualTo(7070);
+            assertThat(choice.isShared()).as(property).isFalse();
+        }
     }
 
     @Test

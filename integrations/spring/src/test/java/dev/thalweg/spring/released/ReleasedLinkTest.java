@@ -115,14 +115,14 @@ class ReleasedLinkTest {
     }
 
     @Test
-    void unsupportedMarkupLimitsTheTokenToTheOtherParts() throws Exception {
+    void aTextThatWasReadOnlyKeepsItsMarkupInAnEdit() throws Exception {
         try (var sheet = openWithoutRefresh(3)) {
-            assertThat(List.of("form", "notes", "report", "comments")).filteredOn(sheet::canEdit)
-                    .containsExactly("form", "notes", "comments");
-            save(sheet, parts -> parts.notes().insertText(0, "Now: "));
+            assertThat(List.of("form", "notes", "report", "comments")).allMatch(sheet::canEdit);
+            // The marker of the paragraph has the first position.
+            save(sheet, parts -> parts.report().insertText(1, "Now: "));
         }
-        assertThat(select("concat(notes, '|', report) from repair where id = 3"))
-                .containsExactly("Now: Watch it|<p>See <iframe src=\"/films/7\"></iframe> first</p>");
+        assertThat(select("report from repair where id = 3"))
+                .containsExactly("<p>Now: See <iframe src=\"/films/7\"></iframe> first</p>");
     }
 
     /* Released pages find the invalid fields in this reason. */

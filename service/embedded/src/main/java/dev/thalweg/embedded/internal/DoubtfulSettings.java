@@ -4,9 +4,8 @@ import dev.thalweg.jvm.internal.SafeLog;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/** Warns about values that are valid, but probably mean something else than their author intended. */
+/** Finds values that are valid, but probably mean something else than their author intended. */
 public final class DoubtfulSettings {
     private static final System.Logger LOG = SafeLog.of(DoubtfulSettings.class);
     /* Durations ignore the case of their units, but ISO 8601 and backup programs write months like this. */
@@ -16,21 +15,17 @@ public final class DoubtfulSettings {
     private DoubtfulSettings() {}
 
     /**
-     * Returns whether the age at which data is deleted could mean minutes or months, and warns if so. The caller then
-     * deletes nothing.
+     * Throws an {@link IllegalArgumentException} if the age at which data is deleted could mean minutes or months.
      *
-     * @param text the value as it was written, or null if it is not set
+     * @param text the value as it was written
      */
-    public static boolean isAmbiguous(String name, @Nullable String text) {
-        Matcher months = MONTHS.matcher(text == null ? "" : text);
-        if (!months.matches()) {
-            return false;
+    public static void requireUnambiguous(String name, String text) {
+        Matcher months = MONTHS.matcher(text);
+        if (months.matches()) {
+            String number = months.group(1);
+            throw new IllegalArgumentException(name + " is " + number + "M, which can mean " + number + " minutes or "
+                    + number + " months. Write " + number + "m for minutes, or a number of days such as 90d");
         }
-        String number = months.group(1);
-        LOG.log(System.Logger.Level.WARNING, name + " is " + number + "M, which can mean " + number + " minutes or "
-                + number + " months. It deletes nothing until it is corrected: write " + number
-                + "m for minutes, or a number of days such as 90d.");
-        return true;
     }
 
     /** Warns if a path contains {@code ~} or a variable, which only a shell would have replaced. */

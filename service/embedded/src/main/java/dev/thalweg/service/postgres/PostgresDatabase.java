@@ -183,7 +183,7 @@ public final class PostgresDatabase implements AutoCloseable {
         }
         // Flyway's own lock does not cover its decision whether a schema is new.
         try (Connection lock = connections.openWithoutTimeout(); Statement statement = lock.createStatement()) {
-            warnOfUserName(lock);
+            checkUserName(lock);
             lock.setAutoCommit(false);
             statement.execute("SELECT pg_advisory_xact_lock(" + MIGRATING + ")");
             LongTransaction open = LongTransaction.keep(lock);
@@ -198,14 +198,21 @@ public final class PostgresDatabase implements AutoCloseable {
         connections.writing();
     }
 
-    private void warnOfUserName(Connection connection) throws SQLException {
-        if (schemas.isDefaultOfUser(connection)) {
-            String user = Schemas.quote(schemas.tables());
-            LOG.log(System.Logger.Level.WARNING, "The database user " + user + " has the name of the service's schema,"
-                    + " so PostgreSQL makes that the user's default schema. An application that logs in as this user"
-                    + " creates its own tables there, even if they exist in the schema public, and then finds them"
-                    + " empty. Use a user with another name, or run: ALTER ROLE " + user + " SET search_path = public");
+    /* An existing installation must still start, although its application may be affected. */
+    private void checkUserName(Connection connection) throws SQLException, StoreException {
+        if (!schemas.isDefaultOfUser(connection)) {
+            return;
         }
+        String user = Schemas.quote(schemas.tables());
+        String problem = "The database user " + user + " has the name of the service's schema, so PostgreSQL makes that"
+                + " the user's default schema. An application that logs in as this user creates its own tables there,"
+                + " even if they exist in the schema public, and then finds them empty. ";
+        String change = "ALTER ROLE " + user + " SET search_path = public";
+        if (!schemas.areUsed(connection)) {
+            throw new StoreException(problem + "Name another schema with the parameter currentSchema of the URL, use a"
+                    + " user with another name, or run: " + change);
+        }
+        LOG.log(System.Logger.Level.WARNING, problem + "Use a user with another name, or run: " + change);
     }
 
     /** Returns the attachments that are in a bucket. Not API. */

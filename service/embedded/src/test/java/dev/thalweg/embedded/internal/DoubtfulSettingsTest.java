@@ -1,6 +1,8 @@
 package dev.thalweg.embedded.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,15 +31,14 @@ class DoubtfulSettingsTest {
     @ParameterizedTest
     @ValueSource(strings = {"18M", " 18 M", "+18M"})
     void aCapitalMCanMeanMonths(String text) {
-        assertThat(DoubtfulSettings.isAmbiguous("retention", text)).isTrue();
-        assertThat(warnings).singleElement().asString().contains("retention", "18 minutes", "18 months");
+        assertThatIllegalArgumentException().isThrownBy(() -> DoubtfulSettings.requireUnambiguous("retention", text))
+                .withMessageContainingAll("retention", "18 minutes", "18 months");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"18m", "18min", "18MS", "PT18M", "18D", ""})
     void otherUnitsAreClear(String text) {
-        assertThat(DoubtfulSettings.isAmbiguous("retention", text)).isFalse();
-        assertThat(warnings).isEmpty();
+        assertThatNoException().isThrownBy(() -> DoubtfulSettings.requireUnambiguous("retention", text));
     }
 
     @Test

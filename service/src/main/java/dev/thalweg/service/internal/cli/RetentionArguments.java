@@ -45,9 +45,6 @@ final class RetentionArguments {
      * @throws IllegalArgumentException if the option is invalid
      */
     Duration deletionDelay() {
-        if (deletionDelay != null && deletionDelay.endsWith("M")) {
-            throw new IllegalArgumentException("--s3-deletion-delay has no unit for months; use days, such as 90d");
-        }
         return Objects.requireNonNullElse(parse("--s3-deletion-delay", deletionDelay, ""),
                 BucketSettings.DEFAULT_DELAY);
     }
@@ -62,6 +59,7 @@ final class RetentionArguments {
                     + " must be a number of days, hours, minutes or seconds, such as 30d, 12h, 90m or 45s, was '"
                     + value + "'");
         }
-        return DoubtfulSettings.isAmbiguous(option, value) ? null : Duration.ofMillis(millis);
+        DoubtfulSettings.requireUnambiguous(option, value);
+        return Duration.ofMillis(millis);
     }
 }

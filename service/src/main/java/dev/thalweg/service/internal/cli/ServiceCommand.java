@@ -188,6 +188,10 @@ public final class ServiceCommand {
             users = configured || console.enabled() && !options.memory() ? accounts.options(environment) : null;
             if (configured || noDevelopmentTenant) {
                 options.withoutDevelopmentTenant();
+            } else if (!options.hasTenants() && (!options.isLoopback() || accounts.isBehindProxy())) {
+                options.withoutDevelopmentTenant();
+                operations.tell("Other machines can reach this service, so it does not serve the development tenant,"
+                        + " whose key is public. Create tenants in the console, or with --tenant ID:KEY.");
             }
             settings = options.settings(ServiceParts.ENTRIES).withTls(operations.tls());
             settings = leveeResponses ? settings.withLeveeResponses() : settings;

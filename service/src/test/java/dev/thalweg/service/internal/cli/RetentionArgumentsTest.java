@@ -1,6 +1,7 @@
 package dev.thalweg.service.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -8,11 +9,11 @@ import picocli.CommandLine;
 
 class RetentionArgumentsTest {
     @Test
-    void aTimeThatCouldMeanMonthsDeletesNothing() {
+    void aTimeThatCouldMeanMonthsIsRefused() {
         RetentionArguments doubtful = CommandLine.populateCommand(new RetentionArguments(), "--retention", "3M",
                 "--collect-after", "1M");
-        assertThat(doubtful.time()).isNull();
-        assertThat(doubtful.collectAfter()).isNull();
+        assertThatIllegalArgumentException().isThrownBy(doubtful::time).withMessageContaining("--retention is 3M");
+        assertThatIllegalArgumentException().isThrownBy(doubtful::collectAfter).withMessageContaining("1 months");
         assertThat(CommandLine.populateCommand(new RetentionArguments(), "--retention", "3m").time())
                 .isEqualTo(Duration.ofMinutes(3));
     }
