@@ -115,9 +115,11 @@ class PostgresDatabaseTest {
     }
 
     @Test
-    void aNewInstallationRefusesTheDefaultSchemaOfItsUser() throws Exception {
+    void aNewInstallationRefusesASchemaThatWouldHideTheTablesOfItsUser() throws Exception {
         PostgresSettings settings = TestDatabase.create();
         PostgresSettings hiding = with(settings, "currentSchema=" + settings.user());
+        PostgresDatabase.open(with(TestDatabase.create(), "currentSchema=" + settings.user())).close();
+        query(plain(settings), "CREATE TABLE orders (id integer)");
         assertThatThrownBy(() -> PostgresDatabase.open(hiding)).isInstanceOf(StoreException.class)
                 .hasMessageContainingAll("finds them empty", "currentSchema");
         assertThat(query(plain(settings), "SELECT current_schema()")).isEqualTo("public");

@@ -208,7 +208,7 @@ public final class PostgresDatabase implements AutoCloseable {
                 + " the user's default schema. An application that logs in as this user creates its own tables there,"
                 + " even if they exist in the schema public, and then finds them empty. ";
         String change = "ALTER ROLE " + user + " SET search_path = public";
-        if (!schemas.areUsed(connection)) {
+        if (!schemas.areUsed(connection) && schemas.hasOtherTables(connection)) {
             throw new StoreException(problem + "Name another schema with the parameter currentSchema of the URL, use a"
                     + " user with another name, or run: " + change);
         }

@@ -88,10 +88,18 @@ record Schemas(String tables, String history) {
      * have the same name. A database that has this name too, and no other tables, is taken to be the service's own.
      */
     boolean isDefaultOfUser(Connection connection) throws SQLException {
-        return any(connection, """
-                SELECT 1 FROM pg_settings WHERE name = 'search_path' AND reset_val LIKE '"$user"%' AND current_user = ?
-                    AND (current_database() <> current_user OR EXISTS (SELECT 1 FROM pg_tables
-                        WHERE schemaname NOT IN (current_user, 'pg_catalog', 'information_schema')))""", tables);
+        return any(connection,
+                """
+                SELECT 1 FROM pg_settings WHERE name = 'search_path' AND reset_val LIKE '"$user"%' AND current_user = ?""",
+                tables)
+                && (!any(connection, "SELECT 1 WHERE current_database() = ?", tables) || hasOtherTables(connection));
+    }
+
+    /** Returns whether another program has tables that a schema of the service's user would hide. */
+    boolean hasOtherTables(Connection connection) throws SQLException {
+        return any(connection,
+                "SELECT 1 FROM pg_tables WHERE schemaname NOT IN (?, 'pg_catalog', 'information_schema')",
+                tables);
     }
 
     /** Returns whether a service has created its tables. */
