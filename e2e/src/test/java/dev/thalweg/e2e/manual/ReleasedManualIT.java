@@ -67,7 +67,8 @@ class ReleasedManualIT {
     @ValueSource(strings = {"samples", "samples/game", "samples/notes"})
     void plainSamples(String sample) throws IOException {
         compile(manual.resolve(sample).resolve("src/main/java"),
-                Files.readString(ROOT.resolve(sample).resolve("target/classpath.txt")).strip());
+                Files.readString(ROOT.resolve(sample).resolve("target/classpath.txt")).strip() + File.pathSeparator
+                        + CLASS_PATH);
     }
 
     @ParameterizedTest

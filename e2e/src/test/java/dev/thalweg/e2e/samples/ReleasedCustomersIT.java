@@ -9,6 +9,7 @@ import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -21,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,6 +56,7 @@ class ReleasedCustomersIT {
             // Without its stored key, a refresh would have replaced the row, and the thread would have lost its field.
             assertThat(control(ada, "Email")).hasAttribute("data-thalweg-threads", "1");
 
+            ada.onceDialog(Dialog::accept);
             button(ada, "Remove").click();
             assertThat(control(ada, "Email")).hasCount(0);
             ada.navigate("about:blank");
@@ -223,6 +224,8 @@ class ReleasedCustomersIT {
         try (ChildProcess sample = start("be4556f3", folder)) {
             String address = sample.awaitLine("Open ");
             Page ada = logIn(address);
+            changeBeforeBinding(ada, """
+                    if (location.pathname !== "/") document.querySelector("main").innerHTML = sessionStorage.copy;""");
 
             restoreCopy(ada, address, stored.resolve("page.html"), stored.resolve("session-storage.json"));
             assertThat(ada.locator("[data-thalweg-removing] [name=name]")).hasValue("Mina Patel");
@@ -249,11 +252,7 @@ class ReleasedCustomersIT {
     private static void restoreCopy(Page page, String address, Path copy, Path storage) throws IOException {
         page.navigate(address);
         page.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))", Files.readString(storage));
-        String html = page.request().get(address + "customers/1").text().replaceFirst("(?s)(?<=<main>).*(?=</main>)",
-                Matcher.quoteReplacement(Files.readString(copy)));
-        page.route(address + "customers/1",
-                route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html").setBody(html)),
-                new Page.RouteOptions().setTimes(1));
+        page.evaluate("copy => sessionStorage.setItem('copy', copy)", Files.readString(copy));
         page.navigate(address + "customers/1");
     }
 

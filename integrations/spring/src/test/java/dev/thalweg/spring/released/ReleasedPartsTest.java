@@ -4,9 +4,11 @@ import static dev.thalweg.spring.internal.rows.Edits.result;
 import static dev.thalweg.spring.internal.rows.Edits.save;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Target;
+import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.spring.released.Kennel.After;
 import dev.thalweg.spring.released.Kennel.Before;
 import java.nio.file.Path;
@@ -84,7 +86,9 @@ class ReleasedPartsTest {
     @Test
     void aStoreWithTheScopesOfAPageSendsItsEdit(@TempDir Path store) throws Exception {
         FileSystemUtils.copyRecursively(ReleasedApplication.dataOf(RELEASE).resolve("device"), store);
-        try (SharedDocument<After.Card> card = result(client.open("dog-stored", After.TYPE, store))) {
+        EmbeddedService service = application.context().getBean(EmbeddedService.class);
+        try (ThalwegClient bob = service.client(DocumentAccess.writer("kennel", "bob"));
+                SharedDocument<After.Card> card = result(bob.open("dog-stored", After.TYPE, store))) {
             result(card.synced());
         }
         assertThat(row("stored")).startsWith("Pippa|Lurcher|No wheat, no milk, no eggs|");
