@@ -48,7 +48,7 @@ async function existingId() {
 
 async function editOffline(t, client, id = randomUUID()) {
     const container = await client.open(id);
-    t.after(() => (container.disconnect(), container.close()));
+    t.after(() => container.close({ discard: true }));
     await container.connected();
     container.disconnect();
     container.initialObjects.root.set("idea", "lunch");

@@ -102,7 +102,7 @@ window.start = async ({ url, id, token, tokenOfBob }) => {
     ] });
     const form = bindForm(document.querySelector("form"), { container, value: me.order, comments: me.fields });
     const input = bindInput(document.querySelector("#note"), { container, text: me.note });
-    stop = () => [form, input, () => editor.destroy(), () => container.close()].forEach((end) => end());
+    stop = () => [form, input, () => editor.destroy(), () => container.close({ discard: true })].forEach((end) => end());
     const threads = Object.assign(document.querySelector("thalweg-threads"), { comments: [words, me.notes, me.fields], suggestions, editor, form, users });
     Object.assign(window, { me, bob, editor, threads, messages });
 };

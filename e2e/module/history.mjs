@@ -56,7 +56,7 @@ assert.deepEqual(unsentEdits.map((edit) => edit.operation?.key ?? edit.path), ["
 assert.deepEqual(replaced.initialObjects.root.keys(), ["monday", "tuesday"]);
 container.disconnect();
 container.initialObjects.root.set("closed on request", true);
-await container.close();
+await assert.rejects(container.close(), /closed with edits/);
 assert.deepEqual(reported, unsentEdits);
 console.log(cause);
 process.exit(0);

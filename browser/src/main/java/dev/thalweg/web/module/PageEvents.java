@@ -48,8 +48,9 @@ final class PageEvents {
             var control = new AbortController(), ending = false;
             if (globalThis.document && globalThis.addEventListener) types.split(' ').forEach(function(type) {
               addEventListener(type, function(event) {
-                ending = type === 'pagehide' || ending && type !== 'pageshow';
-                listener(event, ending || document.visibilityState === 'hidden', ending);
+                var hidden = document.visibilityState === 'hidden';
+                ending = type === 'pagehide' || ending && hidden && type !== 'pageshow';
+                listener(event, ending || hidden, ending);
               }, { signal: control.signal, capture: true });
             });
             return control;""")

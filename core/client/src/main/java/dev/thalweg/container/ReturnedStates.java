@@ -28,6 +28,7 @@ final class ReturnedStates {
         listener = next;
         unreceived = null;
         deliver();
+        changed();
     }
 
     boolean hasListener() {

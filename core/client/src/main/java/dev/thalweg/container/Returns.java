@@ -139,6 +139,7 @@ final class Returns {
         if (keeper != null && !collectsRejections(newest) && (prepared == null || prepared.newest < newest)) {
             prepared = new Run(keeper.capture(Map.of()), newest);
             prepared.rejections = true;
+            prepared.state.rejection = true;
             for (PendingBatch batch : container.submissions.pending.batches) {
                 for (PendingBatch part : batch.parts.isEmpty() ? List.of(batch) : batch.parts) {
                     prepared.noteTyped(part);

@@ -71,7 +71,8 @@ final class StoredCopy {
     /** For a returned state in a tab: the batches that lead to it in the service's history, if they are known. Not stored. */
     @Nullable
     StoredCopy history;
-
+    /** Whether this returned state was copied for a rejection. Not stored. */
+    boolean rejection;
     /** Returns a state that has nothing but some edits. */
     static StoredCopy of(List<UnsentEdit> edits) {
         StoredCopy state = new StoredCopy();

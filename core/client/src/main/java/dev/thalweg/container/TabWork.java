@@ -118,9 +118,16 @@ public final class TabWork {
         return container.dirty() && !outdated;
     }
 
+    /* A page that only listens for rejections could never dismiss their work. */
+    private List<StoredCopy> kept() {
+        List<StoredCopy> states = new ArrayList<>(returned.states);
+        states.removeIf(state -> state.rejection && !returned.hasListener());
+        return states;
+    }
+
     /** Returns whether there are pending edits or returned work. */
     public boolean exists() {
-        return hasPending() || !returned.states.isEmpty();
+        return hasPending() || !kept().isEmpty();
     }
 
     /**
@@ -137,7 +144,7 @@ public final class TabWork {
         StoredCopy pending = history(container.sequenceNumber());
         write(hasPending() ? pending : null, List.of(), writer);
         writer.name("returned").beginArray();
-        for (StoredCopy state : returned.states) {
+        for (StoredCopy state : kept()) {
             write(state.history, state.unsent, writer.beginObject()).endObject();
         }
         if (pending == null && hasPending()) {

@@ -63,7 +63,7 @@ abstract class EditorScenarios {
     @AfterEach
     void leave() {
         if (ada != null) {
-            assertThat(ada.execute("container.close(); colleague.container.close(); return errors")).isEmpty();
+            assertThat(ada.execute("[container, colleague.container].forEach(each => each.close({ discard: true })); return errors")).isEmpty();
         }
     }
 

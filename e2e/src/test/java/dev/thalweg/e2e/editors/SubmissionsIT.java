@@ -217,7 +217,7 @@ class SubmissionsIT extends OrderForms {
     void someSubmissionsLeaveAtOnce(String kind) {
         ada.evaluate("async (kind) => kind === 'draft' ? bind(await openDraft()) : container.disconnect()", kind);
         enter(control(ada, "title"), "Spades");
-        ada.evaluate("(kind) => kind === 'closed' && container.close()", kind);
+        ada.evaluate("(kind) => kind === 'closed' && container.close({ discard: true })", kind);
         ada.evaluate("(kind) => document.forms.send[kind === 'submit()' ? 'submit' : 'requestSubmit']()", kind);
 
         assertEquals("Tools", awaitRequest().title());

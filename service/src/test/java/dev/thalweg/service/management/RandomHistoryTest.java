@@ -135,6 +135,7 @@ class RandomHistoryTest {
 
     /* Returns the last sequence number. */
     private static int edit(SharedDocument<Container> ada, SharedDocument<Container> bob, Random random) {
+        bob.onReturnedWork(work -> {});
         for (int round = 0; round < ROUNDS; round++) {
             bob.disconnect();
             for (int step = 0; step < 7; step++) {

@@ -328,7 +328,7 @@ class JdbcLinkTest {
                     assertThat(result(deferred).reason()).contains("quota");
                     assertThat(row()).startsWith("Newtown");
                     form.disconnect();
-                    form.close();
+                    form.discardAndClose();
 
                     sql.update("update customers set city = 'A town with a long name'");
                     soon().until(() -> !context.getBean(RowLinks.class).problems().isEmpty());
