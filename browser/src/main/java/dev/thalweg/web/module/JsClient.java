@@ -16,6 +16,7 @@ import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -89,6 +90,7 @@ public final class JsClient {
         this.user = new ClientUser(
                 (request, outcome) -> outcome.failed(Failure.permanent(501, "an in-memory service has no accounts")),
                 options);
+        this.user.required = user.get("id") instanceof JsonString id ? id.value() : null;
         client = client(Js.optionalText(Js.member(options, "mode"), "mode")).granted(user, List.of());
         summaries = Js.member(options, "summaries");
         defaultStore = Js.optionalText(Js.member(options, "store"), "store");

@@ -63,7 +63,9 @@ abstract class EditorScenarios {
     @AfterEach
     void leave() {
         if (ada != null) {
-            assertThat(ada.execute("[container, colleague.container].forEach(each => each.close({ discard: true })); return errors")).isEmpty();
+            assertThat(ada.execute(
+                    "[container, colleague.container].forEach(each => each.close({ discard: true })); return errors"))
+                    .isEmpty();
         }
     }
 
