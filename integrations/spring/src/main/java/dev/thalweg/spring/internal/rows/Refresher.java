@@ -197,7 +197,7 @@ final class Refresher {
     private Result mergeRepeatedly(ThalwegClient client, OpenForm form, BiConsumer<Container, Row> removal) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
-                return merge(client, form.document(), form.texts(), removal);
+                return merge(client, form, removal);
             } catch (ServiceException e) {
                 if (e.failure().equals(RejectedEdits.failure(OTHER_RECORD))) {
                     break;
@@ -227,8 +227,8 @@ final class Refresher {
     }
 
     /* The draft comes first: the rows then have all its edits, and any later edit makes the merge fail. */
-    private Result merge(ThalwegClient client, DocumentKey document, TextColumns known,
-            BiConsumer<Container, Row> removal) {
+    private Result merge(ThalwegClient client, OpenForm form, BiConsumer<Container, Row> removal) {
+        DocumentKey document = form.document();
         try (Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
             Row rows = load(document);
             if (rows == null) {
@@ -238,8 +238,9 @@ final class Refresher {
             List<String> changes = new ArrayList<>();
             draft.edit(container -> {
                 removal.accept(container, rows);
+                DerivedValues.update(tree, container, rows, form.normalized());
                 changes.addAll(tree.update(container, rows));
-                uneditable.addAll(tree.texts.update(container, rows, known));
+                uneditable.addAll(tree.texts.update(container, rows, form.texts()));
                 tree.marks.update(container, true);
             });
             if (draft.isDirty()) {

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.Marks;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.schema.TypedArrayNode;
 import dev.thalweg.schema.TypedTree;
@@ -145,6 +148,52 @@ abstract class ApplicationLinkTest extends JpaLinkTest {
         sql.update("update quote set code = 'JOB' where id = ?", key);
         save(form, tick(1));
         assertThat(rejection(form, set("code", "d"))).startsWith("code row-changed");
+    }
+
+    @Test
+    void aHookThatRenumbersTheRowsReturnsNeitherOfTwoQuickRemovals() {
+        var form = openQuote(key);
+        save(form, tree -> List.of(1, 2, 3).forEach(n -> lines(tree).add(new LineRow("l" + n, n, 0, List.of()))));
+        around((quote, edit, write) -> {
+            edit.run();
+            for (int i = 0; i < quote.lines.size(); i++) {
+                quote.lines.get(i).quantity = i + 1;
+            }
+        });
+        save(form, tree -> lines(tree).remove(0));
+        form.disconnect();
+        form.edit(tree -> lines(tree).remove(0));
+        soon().until(() -> refreshed().total() == 30);
+        form.connect();
+        result(form.synced());
+        assertThat(select("quantity from line")).containsExactly("1");
+    }
+
+    @Test
+    void anOfflineValueReplacesWhatASetterHasMadeOfItsUsersValueButNotThatOfAJob() {
+        var form = openQuote(key);
+        save(form, set("code", "b"));
+        form.disconnect();
+        form.edit(enter("code", "c"));
+        soon().until(() -> refreshed().code().equals("B"));
+        form.connect();
+        result(form.synced());
+        assertThat(quote("code")).isEqualTo("C");
+
+        form.disconnect();
+        sql.update("update quote set code = 'JOB' where id = ?", key);
+        soon().until(() -> refreshed().code().equals("JOB"));
+        assertThat(rejection(form, enter("code", "d").andThen(tree -> form.connect()))).startsWith("null late-write");
+        assertThat(quote("code")).isEqualTo("JOB");
+    }
+
+    /* Writes a field as a page's form does. */
+    private static Consumer<TypedTree<QuoteForm>> enter(String field, Object value) {
+        return tree -> {
+            ChannelDriver.mark(tree.tree(), Marks.OF_FORM);
+            tree.root().set(field, value);
+            ChannelDriver.mark(tree.tree(), JsonObject.EMPTY);
+        };
     }
 
     @Test
