@@ -185,10 +185,14 @@ final class Removals implements DeletingKernel {
             for (Step step : TreeKernel.commitOf(operation).steps()) {
                 Place target = step.target;
                 Node node = step.node;
-                Node top = target == null || node == null || target.node != node ? null
-                        : target.owner.climb(null, false);
-                if (node != null && target != null && top != null && (top.name == null ? removed.contains(target.owner)
-                        : isRemovedBy(removing, top) || isInside(node, moved))) {
+                if (target == null || node == null || target.node != node) {
+                    continue;
+                }
+                // A pending move that closes a cycle leaves no top, but will be returned.
+                Node top = target.owner.climb(null, false);
+                if (top == null ? removed.contains(target.owner) || isInside(node, moved)
+                        : top.name == null ? removed.contains(target.owner)
+                                : isRemovedBy(removing, top) || isInside(node, moved)) {
                     lost.add(node);
                 }
             }
