@@ -14,11 +14,10 @@ import dev.thalweg.protocol.MessageBody;
  * operation that is too deep quarantines its channel, and the other operations of the message are applied.
  */
 final class DeepContents {
-    /* The envelope of an operation takes 4 levels. */
-    private static final int MAX_DEPTH = MessageBody.CONTENTS.maxDepth() - 4;
+    /* That of other operations than those of trees. */
+    private static final int MAX_DEPTH = JsonLimits.DEFAULT.maxDepth() + 28;
     /* What is cut off at this depth belongs to an operation that exceeds the limit of its channel. */
-    private static final JsonLimits LIMITS = new JsonLimits(TreeChannelType.MAX_DEPTH + 32,
-            MessageBody.CONTENTS.maxLength());
+    private static final JsonLimits LIMITS = MessageBody.CONTENTS;
 
     private DeepContents() {}
 

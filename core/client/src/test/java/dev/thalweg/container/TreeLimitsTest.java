@@ -110,26 +110,65 @@ class TreeLimitsTest {
 
     @Test
     void anEditThatIsTooDeepNamesTheLimitAndSendsNothing() {
-        Peer ada = start(30);
+        Peer ada = start(108);
+        node(ada, 0).add(lists(1));
+        rig.service.settle();
         JsonValue before = tree(ada).snapshot();
-        assertThatThrownBy(() -> node(ada, 22).add(TreeContent.of("x"))).isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the edit changes a node 22 levels below the root, the limit is 21");
-        assertThatThrownBy(() -> node(ada, 0).add(lists(130)))
-                .hasMessageMatching("the operation of the edit has 1[34]\\d nested .*, the limit is 124");
+        assertThatThrownBy(() -> node(ada, 108).add(lists(0))).isInstanceOf(IllegalArgumentException.class)
+                .hasMessage("the edit would put a node 109 levels below the root, the limit is 108");
+        assertThatThrownBy(() -> node(ada, 0).add(lists(130))).hasMessageContaining("a node 131 levels");
+        assertThatThrownBy(() -> node(ada, 107).move(0, node(ada, 0), 1, 2)).hasMessageContaining("a node 109 levels");
+        assertThatThrownBy(() -> tree(rig.detached()).initialize(SCHEMA, lists(109)))
+                .hasMessageContaining("a node 109 levels");
         assertThat(ada.container.dirty()).isFalse();
         assertThat(tree(ada).snapshot()).isEqualTo(before);
-        node(ada, 21).add(TreeContent.of("x"));
+    }
+
+    @Test
+    void theDeepestNodeCanBeEditedOfflineAndFromAStore() {
+        Device device = new Device(rig.checked(), OBJECTS);
+        Device.Program first = device.open(true);
+        first.container().object("tree", SharedTree.TYPE).initialize(SCHEMA, lists(108));
+        rig.service.advance(1_000);
+        first.link.cut();
+        Peer offline = new Peer(first.link, first.container());
+        node(offline, 108).add(TreeContent.of("x"));
+        node(offline, 108).move(0, node(offline, 108), 1, 2);
+        node(offline, 107).move(0, node(offline, 108), 1, 2);
+        first.store();
+        first.kill();
+        device.open(true);
+
+        assertThat(node(rig.join(), 106).toJson().toJson()).isEqualTo("[[\"end\",[\"x\"]]]");
+    }
+
+    @Test
+    void anEditIsReturnedIfAConcurrentMoveHasMadeItTooDeep() {
+        Peer ada = start(0);
+        node(ada, 0).insert(0, List.of(lists(0), lists(9)));
         rig.service.settle();
-        assertThat(node(rig.join(), 21).size()).isEqualTo(2);
+        Peer bob = rig.join();
+        bob.container.disconnect();
+        node(bob, 1).insert(0, List.of(lists(106)));
+        bob.container.flush();
+        node(bob, 108).add(TreeContent.of("x"));
+        node(ada, 0).get(1).get(0).get(0).move(0, node(ada, 0), 0, 1);
+        rig.service.settle();
+        bob.container.connect();
+        rig.service.settle();
+
+        assertThat(bob.rejected).hasSize(1);
+        assertThat(ada.container.quarantined()).isEmpty();
+        assertThat(tree(ada).snapshot()).isEqualTo(tree(bob).snapshot());
     }
 
     @Test
     void aDeepOperationOfAnotherClientIsAppliedAndSummarized() {
-        Peer ada = start(109);
-        sendInGroup("_C", removalAt(109));
+        Peer ada = start(108);
+        sendInGroup("_C", removalAt(108));
         summarize().get();
         for (Peer peer : List.of(ada, rig.join())) {
-            assertThat(node(peer, 109).size()).isZero();
+            assertThat(node(peer, 108).size()).isZero();
             assertThat(peer.sandbags().value()).isEqualTo(3);
             node(peer, 0).add(TreeContent.of("x"));
             rig.service.settle();

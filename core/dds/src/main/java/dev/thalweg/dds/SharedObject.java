@@ -5,6 +5,7 @@ import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.Restores;
+import dev.thalweg.dds.internal.TreeChannelType;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.internal.WithdrawalObserver;
@@ -265,7 +266,7 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
      */
     protected final void submit(O operation, Runnable taken) {
         JsonValue contents = operation.toJson();
-        JsonDepth.require(contents, MAX_DEPTH);
+        JsonDepth.require(contents, type() instanceof TreeChannelType ? TreeChannelType.MAX_DEPTH : MAX_DEPTH);
         ChannelHost host = this.host;
         OperationObserver<? super O> observer = this.observer;
         if (host == null || !host.attached()) {

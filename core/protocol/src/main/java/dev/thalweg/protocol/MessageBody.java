@@ -100,8 +100,8 @@ public sealed interface MessageBody {
     /** A message of an unknown type. */
     record Unknown() implements MessageBody {}
 
-    /** The nesting that grouped batches add to the maximum depth of a value. */
-    JsonLimits CONTENTS = new JsonLimits(JsonLimits.DEFAULT.maxDepth() + 32, JsonLimits.DEFAULT.maxLength());
+    /** Trees have the deepest operations, with 560 levels. Envelopes and grouped batches add some. */
+    JsonLimits CONTENTS = new JsonLimits(560 + 32, JsonLimits.DEFAULT.maxLength());
 
     /** Decodes the contents of a message. */
     static MessageBody of(SequencedMessage message) throws ProtocolException {

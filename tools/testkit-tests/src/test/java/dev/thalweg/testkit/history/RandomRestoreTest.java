@@ -69,7 +69,7 @@ class RandomRestoreTest {
         for (int step = 0; step < 40; step++) {
             TreeNode node = nodes.get(random.nextInt(nodes.size()));
             TreeNode target = lists.get(random.nextInt(lists.size()));
-            // Edits reach only 21 levels below the root.
+            // This keeps the operations small.
             if (node.index() >= 0 && !node.contains(target) && depth(target) + height(node) <= 21) {
                 target.move(random.nextInt(target.size() + 1), node.parent(), node.index(), node.index() + 1);
                 node.set("title", TreeContent.of("step " + step));

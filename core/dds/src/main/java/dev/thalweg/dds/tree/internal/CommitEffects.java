@@ -17,7 +17,7 @@ final class CommitEffects {
     private final Effects effects;
     /* The nodes of the document that the commit removes or replaces, and those that it moves. */
     private final Set<Node> removed = new HashSet<>();
-    private final List<Node> moved = new ArrayList<>();
+    private final Set<Node> moved = new HashSet<>();
 
     /* The forest must show the state before the commit. */
     private CommitEffects(Forest forest, Commit commit, Effects effects) {
@@ -59,7 +59,7 @@ final class CommitEffects {
             CommitEffects found = new CommitEffects(timeline.forest, TreeKernel.commitOf(each.operation()),
                     each.effects());
             timeline.push(found.commit, Commit.TRUNK);
-            if (found.strands()) {
+            if (found.strands() || found.isTooDeep()) {
                 timeline.pop();
             } else {
                 applied.add(found);
@@ -126,9 +126,23 @@ final class CommitEffects {
 
     /* Reports and returns whether a moved node has left the document with something that the commit does not remove. */
     private boolean strands() {
-        for (Node node : moved) {
-            Node top = node.climb(null, false);
-            if (top != forest.top && !removed.contains(top)) {
+        for (Step step : steps(commit)) {
+            Node top = step.node == null || step.target == null || step.node == step.name.built ? forest.top
+                    : step.node.climb(null, false);
+            // No undo could bring back removed nodes that form a cycle.
+            if (top == null || top != forest.top && moved.contains(step.node) && !removed.contains(top)) {
+                effects.strands();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /* Reports and returns whether the moves of others have taken a target to where no client would read the operation. */
+    private boolean isTooDeep() {
+        for (Step step : steps(commit)) {
+            Place place = step.target != null || step.node == null ? step.target : step.node.place;
+            if (place != null && Depth.of(place.owner) > Depth.MAX) {
                 effects.strands();
                 return true;
             }

@@ -134,6 +134,7 @@ public final class Editor {
         Node node = content == null || reused != null ? reused : contents.build(content, allowed, owner.type(), key);
         Slot slot = owner.slot(key);
         if (node != null) {
+            Depth.require(owner, node);
             build(node, slot, revision.fresh());
         }
         edits++;
@@ -145,7 +146,9 @@ public final class Editor {
         Cell anchor = anchor(array, index);
         List<String> allowed = elementTypes(array);
         for (TreeContent element : elements) {
-            inserted.add(contents.build(element, allowed, array.type(), null));
+            Node node = contents.build(element, allowed, array.type(), null);
+            Depth.require(array, node);
+            inserted.add(node);
         }
         edits++;
         for (Node node : inserted) {
@@ -175,6 +178,7 @@ public final class Editor {
                 if (node.contains(array)) {
                     throw new IllegalArgumentException("a node of type " + node.type() + " cannot move into itself");
                 }
+                Depth.require(array, node);
             }
         }
         edits++;

@@ -2,18 +2,15 @@ package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.internal.FieldWrite;
+import dev.thalweg.dds.internal.TreeChannelType;
 import dev.thalweg.json.JsonArray;
-import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import org.jspecify.annotations.Nullable;
 
 /** An encoded commit. */
 final class TreeOperation implements ChannelOperation, FieldWrite {
-    /* The limit of every channel for the operations that it sends. */
-    private static final int MAX_DEPTH = JsonLimits.DEFAULT.maxDepth() - 4;
-    /* The deepest node whose edits fit: the path to the root takes 10 levels, each further node 5, and a mark up to 8. */
-    private static final int MAX_NODE_DEPTH = (MAX_DEPTH - 18) / 5;
+    private static final int MAX_DEPTH = TreeChannelType.MAX_DEPTH;
 
     /** The commit if it is this client's, otherwise null. */
     final @Nullable Commit commit;
@@ -75,8 +72,8 @@ final class TreeOperation implements ChannelOperation, FieldWrite {
             return refusal;
         }
         int level = depth(json, "fieldChanges") - 1;
-        return new IllegalArgumentException(level > MAX_NODE_DEPTH
-                ? "the edit changes a node " + level + " levels below the root, the limit is " + MAX_NODE_DEPTH
+        return new IllegalArgumentException(level > Depth.MAX
+                ? "the edit changes a node " + level + " levels below the root, the limit is " + Depth.MAX
                 : "the operation of the edit has " + depth + " nested arrays and objects, the limit is " + MAX_DEPTH,
                 refusal);
     }
