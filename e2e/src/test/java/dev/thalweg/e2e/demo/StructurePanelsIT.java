@@ -204,10 +204,12 @@ class StructurePanelsIT {
         demo.race();
         Snapshot raced = demo.convergesWithResult("A and B edited");
         String book = said(raced, "A and B edited (\\S+) concurrently");
-        assertThat(raced.value("a", book)).as("whichever was first").isEqualTo("no book");
-        assertThat(raced.log()).anyMatch(line -> line.endsWith("delete folder /" + book + " · A"))
+        // The deletion is returned if it reaches the service second.
+        boolean deleted = raced.log().stream().anyMatch(line -> line.endsWith("delete folder /" + book + " · A"));
+        assertThat(raced.value("a", book).equals("no book")).isEqualTo(deleted);
+        assertThat(raced.log())
                 .anyMatch(line -> line.contains("set /" + book + "/soundings = ") && line.endsWith(" · B"));
-        assertThat(raced.rule()).contains("also deletes concurrent writes");
+        assertThat(raced.rule()).contains("goes back to its author");
         demo.screenshot("directory-" + target);
 
         demo.reset();

@@ -35,7 +35,7 @@ final class DirectoryPanel implements Panel<SharedDirectory> {
 
     @Override
     public String rule() {
-        return "The last sequenced write wins for each key; deleting a folder also deletes concurrent writes to it.";
+        return "The last sequenced write wins for each key; a deletion that has missed a write to its folder goes back to its author.";
     }
 
     @Override
