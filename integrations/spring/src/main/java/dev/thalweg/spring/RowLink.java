@@ -160,9 +160,9 @@ public final class RowLink {
      * them when other code changes its column.
      *
      * <p>Content that a user removes and brings back unchanged, by undo or paste, gets its markup again, and so does
-     * a restored version. For that, about 1 MB of the latest edits stay in memory while the document is open. They are
-     * forgotten on a restart or an erasure, and when other code or a hook changes the column. A copy
-     * has only the standard markup.
+     * a restored version. For that, about 1 MB of the latest edits are kept beside the document. They are forgotten on
+     * an erasure, when other code or a hook changes the column, and if the application is killed within seconds of an
+     * edit. A copy has only the standard markup.
      *
      * <p>The tags of templates, such as those of FreeMarker, Velocity and Handlebars, keep their source and their place.
      * An edit is rejected if it would change or move one that the user has not touched, paste one with escaped characters,
@@ -187,7 +187,7 @@ public final class RowLink {
      * @throws IllegalStateException without the dependency {@code thalweg-richtext}, which the starter includes
      */
     public RowLink html(String name) {
-        return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"), new HtmlText(true)));
+        return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"), new HtmlText()));
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.richtext.RichTextFormat;
-import dev.thalweg.richtext.internal.HtmlLosses;
 import dev.thalweg.richtext.internal.markup.Boundaries;
 import dev.thalweg.richtext.internal.markup.BrokenTag;
 import dev.thalweg.richtext.internal.markup.ColumnFormat;
@@ -13,7 +12,6 @@ import dev.thalweg.richtext.internal.markup.ColumnLimits;
 import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.JsoupVersion;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,8 +32,6 @@ public final class HtmlText implements TextFormat {
     private static final String EMPTY_END = "\n<p></p>";
     private static final Pattern LEFT_INDENT = Pattern.compile("(?i)(?:padding|margin)-left");
     private static final int MAX_TAG_LENGTH = 100;
-
-    private record Lossy(List<String> losses) implements Writer {}
 
     private record Exceeding(String exceededLimit) implements Writer {}
 
@@ -109,21 +105,20 @@ public final class HtmlText implements TextFormat {
 
     private final ColumnFormat columns;
     private final RichTextFormat format;
-    private final @Nullable KeptMarkup markup;
-
-    /** Creates the format that writes the standard markup. */
-    public HtmlText() {
-        this(false);
-    }
+    private final KeptMarkup markup;
 
     /** @throws IllegalStateException if the library is missing */
-    public HtmlText(boolean keepsMarkup) {
+    public HtmlText() {
+        this(true);
+    }
+
+    private HtmlText(boolean readsIndents) {
         if (!isAvailable()) {
             throw new IllegalStateException("a link with HTML needs the dependency dev.thalweg:thalweg-richtext");
         }
-        columns = keepsMarkup ? RichTextFormat.forKeptMarkup() : RichTextFormat.forColumns();
+        columns = readsIndents ? RichTextFormat.forKeptMarkup() : RichTextFormat.forColumns();
         format = columns.format();
-        markup = keepsMarkup ? new KeptMarkup(columns) : null;
+        markup = new KeptMarkup(columns);
     }
 
     static boolean isAvailable() {
@@ -165,7 +160,7 @@ public final class HtmlText implements TextFormat {
 
     /* Returns the limit that a value exceeds, without the slow import. A value that equals its export has no markup to keep. */
     private @Nullable String tooLargeToKeep(String value) {
-        if (markup == null || !ColumnLimits.mayBeTooLargeToKeep(value)) {
+        if (!ColumnLimits.mayBeTooLargeToKeep(value)) {
             return null;
         }
         String export = forPages(columns.rewritten(value));
@@ -174,7 +169,7 @@ public final class HtmlText implements TextFormat {
 
     private void setWhole(SharedString text, String value) {
         // Kept markup lacks the space that a user has just typed. It is no difference if the export lacks it, too.
-        String export = markup == null || value.contains("white-space") ? "" : format.export(text.collaborative());
+        String export = value.contains("white-space") ? "" : format.export(text.collaborative());
         // The edits that would lose these are rejected.
         var unusedOmissions = export.contains(PRESERVE_SPACE)
                 ? format.set(text.collaborative(), export.replace(PRESERVE_SPACE, "style=\""), value)
@@ -192,39 +187,36 @@ public final class HtmlText implements TextFormat {
     @Override
     public boolean standsFor(String export, String value) {
         return normalize(value).equals(export)
-                || markup != null && LEFT_INDENT.matcher(value).find()
-                        && new HtmlText().normalize(value).equals(export);
+                || LEFT_INDENT.matcher(value).find() && new HtmlText(false).normalize(value).equals(export);
     }
 
     @Override
     public Writer writer(String export, String value) {
         String tooLarge = ColumnLimits.ofImport(value);
-        tooLarge = tooLarge == null && markup != null ? ColumnLimits.ofKeptMarkup(value, export) : tooLarge;
+        tooLarge = tooLarge == null ? ColumnLimits.ofKeptMarkup(value, export) : tooLarge;
         if (tooLarge != null) {
             return new Exceeding(tooLarge);
         }
         try {
             tooLarge = export.isEmpty() ? tooLargeToKeep(value) : null;
-            return tooLarge != null ? new Exceeding(tooLarge)
-                    : markup == null ? new Lossy(losses(value)) : keeping(markup, export, value);
+            return tooLarge != null ? new Exceeding(tooLarge) : keeping(export, value);
         } catch (IllegalArgumentException nestedTooDeeply) {
             return new Exceeding(String.valueOf(nestedTooDeeply.getMessage()).replace("the input has", "it has"));
         }
     }
 
-    private Writer keeping(KeptMarkup markup, String export, String value) {
+    private Writer keeping(String export, String value) {
         Boundaries boundaries = markup.check(value, export);
         if (boundaries != null) {
             return new Keeping(markup, boundaries, EditHistory.EMPTY);
         }
         // The text can have more than the value, such as a space at its end.
-        return markup.check(value, normalize(value)) == null ? new Lossy(List.of("markup that cannot be kept"))
-                : writer();
+        return markup.check(value, normalize(value)) == null ? Writer.LOSSY : writer();
     }
 
     @Override
     public Writer writer() {
-        return markup == null ? Writer.EXPORT : new Keeping(markup, Boundaries.NONE, EditHistory.EMPTY);
+        return new Keeping(markup, Boundaries.NONE, EditHistory.EMPTY);
     }
 
     @Override
@@ -232,14 +224,6 @@ public final class HtmlText implements TextFormat {
         String changed = HookChanges.apply(export, normalize(value), true);
         // The end of the block also ends this element, which keeps the spaces around removed words.
         return changed == null ? null : TEXT_BLOCK.matcher(changed).replaceAll("$0<span " + PRESERVE_SPACE + "\">");
-    }
-
-    /** Returns what a value has and its {@linkplain #normalize export} lacks. */
-    public List<String> losses(String value) {
-        SharedString text = emptyText();
-        List<RichTextFormat.Omission> omissions = format.set(text.collaborative(), value);
-        List<String> lost = HtmlLosses.between(value, export(text));
-        return lost.isEmpty() ? omissions.stream().map(each -> each.kind() + " " + each.content()).toList() : lost;
     }
 
     @Override

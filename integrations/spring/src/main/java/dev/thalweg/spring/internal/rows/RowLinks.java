@@ -207,6 +207,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         polling = null;
         if (running != null) {
             running.cancel(false);
+            links.forEach(link -> link.polls.stop());
         }
     }
 

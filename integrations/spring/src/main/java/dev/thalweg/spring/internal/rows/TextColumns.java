@@ -46,8 +46,6 @@ final class TextColumns {
     /* A hook may change the beginning of a word that it accepts as a whole, so editors see its changes only after this. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final int MAX_PAIRS = 8;
-    private static final int MAX_NAMED_LOSSES = 5;
-    private static final int MAX_LOSS_LENGTH = 100;
 
     /** @param hooked when a hook has made the value, in nanoseconds, unless the text is known to have those changes */
     private record Pair(TextFormat.Writer writer, @Nullable Long hooked) {}
@@ -154,8 +152,7 @@ final class TextColumns {
         } else if (pair.writer.exceededLimit() != null) {
             throw readOnly(text, pair.writer.exceededLimit());
         } else if (isDamaged(text, pair)) {
-            throw readOnly(text, "it would lose " + pair.writer.losses().stream().limit(MAX_NAMED_LOSSES)
-                    .map(loss -> SafeLog.shorten(loss, MAX_LOSS_LENGTH)).collect(Collectors.joining(", ")));
+            throw readOnly(text, "it would lose markup that cannot be kept");
         } else if (text.format().hasAttachments(after)) {
             throw new Rejected(text.name(), Rejected.INVALID,
                     Reason.of("This text cannot have attached images", "linkNoImages"));
@@ -224,7 +221,8 @@ final class TextColumns {
 
     private static boolean isDamaged(Table.Text text, @Nullable Pair pair) {
         return pair != null
-                && (pair.writer.exceededLimit() != null || !text.simplifies() && !pair.writer.losses().isEmpty());
+                && (pair.writer.exceededLimit() != null
+                        || !text.simplifies() && pair.writer.equals(TextFormat.Writer.LOSSY));
     }
 
     /* Returns null if the text needs a refresh. */

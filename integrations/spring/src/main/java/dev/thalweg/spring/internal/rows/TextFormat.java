@@ -2,7 +2,6 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonValue;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -14,11 +13,8 @@ public sealed interface TextFormat permits PlainText, HtmlText {
     interface Writer {
         /** Replaces the value by the export. */
         Writer EXPORT = new Writer() {};
-
-        /** Returns what any edit would remove from the value. */
-        default List<String> losses() {
-            return List.of();
-        }
+        /** Does the same for a value whose markup cannot be kept. */
+        Writer LOSSY = new Writer() {};
 
         /** Returns the limit that the value exceeds, so that it cannot be edited at all, or null. */
         default @Nullable String exceededLimit() {

@@ -368,10 +368,8 @@ class LinkedTextTest {
     @Test
     void aTextWithoutTheIndentsOfItsColumnNeedsNoRefresh() {
         String value = "<p style=\"padding-left: 40px\">Quiet motor</p>";
-        HtmlText kept = new HtmlText(true);
+        HtmlText kept = new HtmlText();
         assertThat(kept.normalize(value)).contains("ql-indent-1");
-        assertThat(new HtmlText().normalize(value)).isEqualTo("<p>Quiet motor</p>");
-        assertThat(new HtmlText().losses(value)).isNotEmpty();
         assertThat(kept.standsFor("<p>Quiet motor</p>", value)).isTrue();
         assertThat(kept.standsFor("<p>Loud motor</p>", value)).isFalse();
     }
@@ -392,11 +390,11 @@ class LinkedTextTest {
             assertThat(column("body")).isEqualTo(deep);
         }
         String words = "x".repeat((int) (Runtime.getRuntime().maxMemory() / 450));
-        assertThat(new HtmlText(true).writer("<p>" + words + "</p>", "<p class=a>" + words + "</p>").exceededLimit())
+        assertThat(new HtmlText().writer("<p>" + words + "</p>", "<p class=a>" + words + "</p>").exceededLimit())
                 .matches("it is too large: it needs about \\d+ MB of memory, and the limit is \\d+ MB");
-        assertThat(new HtmlText(true).normalize("<p class=a>" + words + "</p>")).as("is not imported").isEmpty();
-        assertThat(new HtmlText(true).writer("", "<p class=a>" + words + "</p>").exceededLimit()).isNotNull();
-        assertThat(new HtmlText(true).writer("", "<p>" + words + "</p>").exceededLimit()).as("standard HTML").isNull();
+        assertThat(new HtmlText().normalize("<p class=a>" + words + "</p>")).as("is not imported").isEmpty();
+        assertThat(new HtmlText().writer("", "<p class=a>" + words + "</p>").exceededLimit()).isNotNull();
+        assertThat(new HtmlText().writer("", "<p>" + words + "</p>").exceededLimit()).as("standard HTML").isNull();
     }
 
     @Test
@@ -553,12 +551,12 @@ class LinkedTextTest {
     @Test
     void theTextOfALaterReleaseWaitsForAnInstanceThatMayLinkIt() {
         var later = result(user.openExisting(create("", "").id(), WITH_SUMMARY.release(2)));
-        opened.add(later);
         CompletableFuture<String> reason = new CompletableFuture<>();
         later.onDeferredEdit(deferred -> reason.complete(deferred == null ? "" : deferred.reason()));
         later.edit(text -> append(text, "New"));
         assertThat(result(reason)).contains("release");
         later.disconnect();
+        assertThatThrownBy(later::close).isInstanceOf(ServiceException.class);
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What columns get of shared strings, and which HTML an edit would damage. */
@@ -58,30 +57,8 @@ class TextFormatTest {
         "<p><a target='_blank' rel='noopener noreferrer nofollow' href='/a?b=1&amp;c=$1'>link</a></p>",
         "<table><tr><th colspan='1'>a</th><td style='text-align: right'>b</td></tr></table>",
         "<pre><code class='language-java'>a &lt; b\n  c</code></pre><hr><p><img src='/a.png' alt='A' width='20'></p>"})
-    void anotherSpellingIsNoLoss(String value) {
-        assertThat(new HtmlText().losses(value)).isEmpty();
-        assertThat(new HtmlText().losses(html.normalize(value))).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            <p class="lead">a</p>                                     | <p class="lead">
-            <a href="/a" target="help">a</a>                          | <a target="help">
-            <a href="/a" rel="opener">a</a>                           | <a rel="opener">
-            <a href="/a" data-href="/b">a</a>                         | <a data-href="/b">
-            <a href="javascript:go()">a</a>                           | <a href="javascript:go()">
-            <h2 id="top">a</h2>                                       | <h2 id="top">
-            <p style="color: red; margin-left: 4em">a</p>             | <p style="margin-left: 4em">
-            <p style="background-color: red">a</p>                    | <p style="background-color: red">
-            <figure><img src="/a.png"></figure>                       | <figure>
-            <style>p { color: red }</style><p>a</p>                   | <style>
-            <table><thead><tr><th>a</th></tr></thead></table>         | <thead>
-            <img src="/a" width="9"><table width="9"><td>a</table>    | <table width="9">
-            <p>a</p><!--more-->                                       | comment more
-            <p><b>a</b></p><pre><b>b</b></pre>                        | element <b> in code
-            """)
-    void lossesAreNamed(String value, String loss) {
-        assertThat(new HtmlText().losses(value)).contains(loss);
+    void anotherSpellingCanBeEdited(String value) {
+        assertThat(html.writer(html.normalize(value), value)).isNotEqualTo(TextFormat.Writer.LOSSY);
     }
 
     @Test

@@ -92,15 +92,16 @@ class WrittenHtmlTest {
 
     @Test
     void theExportOfARandomTextIsImportedWithoutALoss() {
-        HtmlText keeping = new HtmlText(true);
         List<String> failures = new ArrayList<>();
         for (int seed = 1; seed <= SEEDS; seed++) {
             random = new Random(31L * seed * seed);
             SharedString text = SharedString.TYPE.create("text", "test");
             text.collaborative().apply(Stream.generate(this::block).limit(1 + seed % 2).flatMap(List::stream).toList());
             String value = html.export(text) + "<p>Added by a job</p>";
-            List<String> lost = new ArrayList<>(new HtmlText().losses(value));
-            lost.addAll(keeping.writer(keeping.normalize(value), value).losses());
+            List<String> lost = new ArrayList<>(HtmlLosses.between(value, html.normalize(value)));
+            if (html.writer(html.normalize(value), value).equals(TextFormat.Writer.LOSSY)) {
+                lost.add("its markup");
+            }
             if (!lost.isEmpty()) {
                 failures.add(("seed " + seed + " loses " + lost + " of " + value).replace("x".repeat(1200), "x…"));
             }
@@ -114,7 +115,6 @@ class WrittenHtmlTest {
         "<p style=\"text-align: start\"><span style=\"color: inherit; line-height: normal\">a</span></p>",
         "<p><a href=\"https://www.google.com/url?q=https://example.org/\">a</a></p>"})
     void valuesWithoutEffectSurvive(String value) {
-        assertThat(new HtmlText().losses(value)).isEmpty();
         assertThat(html.normalize(value)).isEqualTo(value);
     }
 }

@@ -1,4 +1,4 @@
-package dev.thalweg.richtext.internal;
+package dev.thalweg.spring.internal.rows;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 
 /** Finds the elements, attributes and styles of some HTML that its export lacks. An import reports only some of them. */
-public final class HtmlLosses {
+final class HtmlLosses {
     /* They mean nothing without attributes. The export has paragraphs in place of divisions. */
     private static final Set<String> NEUTRAL = Set.of("#root", "html", "head", "body", "div", "p", "span", "font",
             "br");
@@ -43,7 +43,7 @@ public final class HtmlLosses {
     }
 
     /** Returns each lost thing once, such as {@code <p class="lead">}. */
-    public static List<String> between(String html, String export) {
+    static List<String> between(String html, String export) {
         HtmlLosses before = new HtmlLosses(html);
         HtmlLosses after = new HtmlLosses(export);
         before.markup.keySet().removeAll(after.markup.keySet());
