@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { Follower } from "./node_modules/thalweg/comments/follower.js";
+import { Anchor } from "./node_modules/thalweg/comments/following.js";
 import { replay } from "./node_modules/thalweg/comments/replay.js";
 
 for (const { name, text: marked, edits, result } of JSON.parse(readFileSync("../../jvm/src/test/resources/following.json", "utf8"))) {
@@ -21,3 +23,14 @@ for (const { name, text: marked, edits, result } of JSON.parse(readFileSync("../
         assert.equal(`${present.slice(0, from)}[${present.slice(from, to)}]${present.slice(to)}`, result);
     });
 }
+
+test("replacing a word under each thread looks for lost words only near each replacement", (t) => {
+    const line = "The tenant waters the garden.\n";
+    const follower = new Follower([{ insert: line.repeat(300) }]);
+    const anchors = Array.from({ length: 300 }, (_, i) =>
+        Object.assign(new Anchor(`t${i}`, { quote: "tenant waters the" }), { from: i * line.length + 4, to: i * line.length + 21, gone: false }));
+    const { mock } = t.mock.method(Anchor.prototype, "recover");
+    anchors.forEach((_, i) => follower.follow(anchors, [{ retain: i * line.length + 4 }, { insert: "lessor" }, { delete: 6 }]));
+    assert.ok(mock.callCount() < 3 * anchors.length, `${mock.callCount()} searches`);
+    assert.ok(anchors.every(({ from, to }) => follower.characters.slice(from, to) === "lessor waters the"));
+});

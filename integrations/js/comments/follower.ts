@@ -57,6 +57,7 @@ export class Follower {
         const deleted = new Map<Anchor, string>();
         for (const anchor of anchors) {
             const isTouched = anchor.from <= end && anchor.to >= start;
+            const isInReach = !isTyping && anchor.from - anchor.reach <= end && anchor.to + anchor.reach >= start;
             if (isTouched) {
                 // The thread of a suggestion, whose id has a dot, must not move to another suggestion with the same words.
                 const words = this.#suggested.size > 0 && !anchor.gone && !anchor.id.includes(".") ? characters.slice(anchor.from, anchor.to) : "";
@@ -74,7 +75,7 @@ export class Follower {
                 anchor.from += growth;
                 anchor.to += growth;
             }
-            if (isTouched || (isTyping ? anchor.gone : anchor.hasLosses)) {
+            if (isTouched || anchor.gone || isInReach) {
                 affected.push(anchor);
             }
         }

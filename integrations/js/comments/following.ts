@@ -104,6 +104,8 @@ export class Anchor {
     to = 0;
     /** Whether the words were gone at the last check. */
     gone = true;
+    /** How far from the rest of its words an insertion can bring deleted ones back. It is negative if it waits for none. */
+    reach = -1;
     /* The first one is the quotation. */
     readonly #losses: Loss[];
     readonly #surroundings: Surroundings | undefined;
@@ -119,9 +121,8 @@ export class Anchor {
         this.#surroundings = surroundingsOf(quotation);
     }
 
-    /** Whether it waits for deleted words. */
-    get hasLosses(): boolean {
-        return this.gone || this.#losses.length > 1 && this.#losses.some(({ recovered }) => !recovered);
+    #updateReach(): void {
+        this.reach = Math.max(-1, ...this.#losses.map(({ recovered, major, words }) => (recovered ? -1 : major ? Infinity : words.length)));
     }
 
     /** Returns where the words of an interval are, or undefined if they are gone. */
@@ -135,6 +136,7 @@ export class Anchor {
     adopt({ from, to }: TextRange): void {
         [this.from, this.to] = [from, to];
         this.#losses.forEach((loss) => loss.recovered ||= loss.major);
+        this.#updateReach();
         this.#overwritten = false;
     }
 
@@ -203,6 +205,7 @@ export class Anchor {
             }
             // The quotation stays, and so does the oldest loss, which has the most words.
             this.#losses.splice(2, this.#losses.push(this.#latest) - MAX_LOSSES);
+            this.#updateReach();
         }
     }
 
@@ -210,7 +213,7 @@ export class Anchor {
     recover(insertions: Insertions): boolean {
         const [{ from, to }, kept, latest] = [this, this.#kept ?? this, this.#latest];
         this.#kept = this.#latest = undefined;
-        if (insertions.all.length === 0 || !this.hasLosses) {
+        if (insertions.all.length === 0 || !this.gone && this.reach < 0) {
             return false;
         }
         const isLost = latest?.major === true || !this.words(insertions.characters);
@@ -221,6 +224,7 @@ export class Anchor {
             if (found) {
                 this.#losses.slice(this.#losses.indexOf(loss)).forEach((each) => Object.assign(each, { recovered: true, head: "", tail: "" }));
                 [this.from, this.to, this.#overwritten] = [found.from, found.to, false];
+                this.#updateReach();
                 break;
             }
         }

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Call its methods inside {@code read} or {@code edit} of the document. Their results are immutable and can be used
- * anywhere. Their time grows with the number of comments.
+ * anywhere. The time of those that list threads grows with the number of comments.
  *
  * <p>A comment can mention up to 50 users. Of those that a method gets, the ones count whose {@code @name} is in the
  * body. {@link ReviewEvents} reports them.
@@ -146,12 +146,13 @@ public final class Comments {
 
     /** Returns a thread, unless it has been deleted. */
     public Optional<CommentThread> thread(String id) {
-        return Optional.ofNullable(stored(id::equals).get(id)).map(comments -> read(comments, new Searches()));
+        return Optional.of(ofThread(id)).filter(comments -> !comments.isEmpty())
+                .map(comments -> read(comments, new Searches()));
     }
 
     /** Returns the comments of a thread, and reads no other part of the document. Not API. */
     public ThreadContent content(String threadId) {
-        return new ThreadContent(stored(threadId::equals).getOrDefault(threadId, List.of()).stream()
+        return new ThreadContent(ofThread(threadId).stream()
                 .map(each -> new ThreadContent.Written(each.comment(), each.mentions())).toList(),
                 resolution(threadId));
     }
@@ -227,7 +228,7 @@ public final class Comments {
 
     /** Returns the value that a thread proposes, if it exists and does so. */
     public Optional<Proposal> proposal(String threadId) {
-        return Optional.ofNullable(stored(threadId::equals).get(threadId)).map(List::getFirst)
+        return ofThread(threadId).stream().findFirst()
                 .map(first -> Proposals.read(Target.read(first.quotation().text()), map.get(first.key())));
     }
 
@@ -271,7 +272,7 @@ public final class Comments {
 
     /** Like {@link #add(SharedString, int, int, Author, String)}, with mentions. */
     public String add(SharedString text, int from, int to, Author author, String body, List<Author> mentions) {
-        String characters = Quotation.characters(text, 0, text.getLength());
+        String characters = Lookups.characters(text);
         Range range = from < 0 || to > characters.length() || Quotation.splits(characters, from)
                 || Quotation.splits(characters, to) ? null : Quotation.trimmed(text, from, to);
         if (range == null) {
@@ -331,7 +332,7 @@ public final class Comments {
         List<StoredComment> comments = existing(threadId);
         Quotation first = comments.getFirst().quotation();
         return write(threadId, author, body, comments.getLast().order() + 1,
-                hasSurroundings(first) ? first : new Quotation(first.text(), first.quote(), null), mentions);
+                hasSurroundings(threadId, first) ? first : new Quotation(first.text(), first.quote(), null), mentions);
     }
 
     /** Replaces the body of a comment. It keeps the mentions whose names the new body has. */
@@ -344,7 +345,7 @@ public final class Comments {
         requireBody(body);
         String key = key(threadId, commentId);
         JsonValue stored = Objects.requireNonNull(map.get(key));
-        if (!hasSurroundings(Objects.requireNonNull(StoredComment.read(key, stored)).quotation())) {
+        if (!hasSurroundings(threadId, Objects.requireNonNull(StoredComment.read(key, stored)).quotation())) {
             stored = StoredComments.withoutSurroundings(stored);
         }
         JsonValue listed = Mentions.toJson(body, mentions);
@@ -354,9 +355,14 @@ public final class Comments {
     }
 
     /* Those that the text no longer has may have been erased, and must not be stored again. */
-    private boolean hasSurroundings(Quotation quotation) {
-        return quotation.around() != null && text(quotation)
-                .filter(text -> quotation.isSurroundedIn(Quotation.characters(text, 0, text.getLength()))).isPresent();
+    private boolean hasSurroundings(String threadId, Quotation quotation) {
+        return quotation.around() != null && text(quotation).filter(text -> {
+            // The words are usually at their anchor.
+            SequenceInterval anchor = anchors(text).getIntervalById(threadId);
+            String characters = Lookups.characters(text);
+            return anchor != null && quotation.isSurroundedAt(characters, anchor.start())
+                    || quotation.isSurroundedIn(characters);
+        }).isPresent();
     }
 
     /** Deletes a comment. Its thread ends with the last one. */
@@ -404,6 +410,11 @@ public final class Comments {
         });
         threads.values().forEach(comments -> comments.sort(StoredComment.ORDER));
         return threads;
+    }
+
+    private List<StoredComment> ofThread(String threadId) {
+        return Lookups.keys(map, threadId).stream().map(this::stored).filter(Objects::nonNull)
+                .sorted(StoredComment.ORDER).toList();
     }
 
     /** Returns the comment under a key of the map, or null. */
@@ -488,8 +499,8 @@ public final class Comments {
     }
 
     private List<StoredComment> existing(String threadId) {
-        List<StoredComment> comments = stored(threadId::equals).get(threadId);
-        if (comments == null) {
+        List<StoredComment> comments = ofThread(threadId);
+        if (comments.isEmpty()) {
             throw new IllegalArgumentException("there is no thread " + threadId);
         }
         return comments;

@@ -114,6 +114,12 @@ record Quotation(Handle text, String quote, @Nullable Surroundings around) {
         return range.to - range.from == quote.length() && characters(string, range.from, range.to).equals(quote);
     }
 
+    /** Returns whether the words begin at a position, and have what was around them. */
+    boolean isSurroundedAt(String characters, int from) {
+        return around != null && !quote.isEmpty() && characters.startsWith(quote, from)
+                && around.areAround(characters, new Range(from, from + quote.length()));
+    }
+
     /** Returns whether any place has the words and what was around them. */
     boolean isSurroundedIn(String characters) {
         int from = quote.isEmpty() ? -1 : characters.indexOf(quote);

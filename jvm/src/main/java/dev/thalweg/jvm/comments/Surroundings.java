@@ -72,7 +72,7 @@ record Surroundings(int beforeLength, int beforeSum, int afterLength, int afterS
 
     private static boolean isUnique(String characters, String side) {
         return side.replace("\n", "").length() >= MIN_LENGTH
-                && characters.indexOf(side) == characters.lastIndexOf(side);
+                && characters.indexOf(side, characters.indexOf(side) + 1) < 0;
     }
 
     private static int checksum(String side) {

@@ -195,8 +195,11 @@ final class Intervals {
     }
 
     private @Nullable End resolve(IntervalEdit.@Nullable Endpoint end, @Nullable View view, boolean slides) {
-        return end == null ? null
-                : new End(positions.anchor(end.position(), view, end.side() == Side.BEFORE, slides), end.side());
+        if (end == null) {
+            return null;
+        }
+        positions.makeRoomForAnchor(end.position(), view);
+        return new End(positions.anchor(end.position(), view, end.side() == Side.BEFORE, slides), end.side());
     }
 
     private static void releaseUnless(@Nullable End end, @Nullable End kept) {

@@ -27,6 +27,8 @@ public final class Anchor {
     @Nullable
     Run run;
     int offset = NOWHERE;
+    /* Its place among the anchors of the run. A deletion can move all ends of intervals to one unit. */
+    private int index;
 
     Anchor(boolean forward, boolean slides) {
         this.forward = forward;
@@ -48,7 +50,11 @@ public final class Anchor {
         Run old = run;
         List<Anchor> anchors = old == null ? null : old.anchors;
         if (old != null && anchors != null) {
-            anchors.remove(this);
+            Anchor last = anchors.remove(anchors.size() - 1);
+            if (index < anchors.size()) {
+                anchors.set(index, last);
+                last.index = index;
+            }
             if (anchors.isEmpty()) {
                 old.anchors = null;
             }
@@ -64,6 +70,7 @@ public final class Anchor {
             if (to.anchors == null) {
                 to.anchors = new ArrayList<>(2);
             }
+            index = to.anchors.size();
             to.anchors.add(this);
         }
     }

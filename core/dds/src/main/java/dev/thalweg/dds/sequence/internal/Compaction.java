@@ -171,7 +171,7 @@ final class Compaction {
 
     private static boolean plainText(Run run) {
         return run.insertion == Stamp.OLD && run.removals == null && run.annotations == null && run.tags == null
-                && run.original == null && run.copy == null && run.content instanceof String;
+                && run.original == null && run.copy == null && run.content instanceof String && !run.isCrowded();
     }
 
     private static void join(Node leaf, int from, int to, int length) {

@@ -95,6 +95,16 @@ public final class Positions {
         return anchor;
     }
 
+    /** Halves the text around a position while that has many anchors. Otherwise each edit there would visit them all. */
+    public void makeRoomForAnchor(int position, @Nullable View view) {
+        Run run = sequence.tree.find(position, view);
+        while (run != null && run.isCrowded() && run.length > 2 && run.content instanceof String text) {
+            int half = run.length / 2;
+            sequence.tree.split(run, Character.isLowSurrogate(text.charAt(run.start + half)) ? half + 1 : half);
+            run = sequence.tree.find(position, view);
+        }
+    }
+
     /** Creates an anchor for the gap at a position, on the unit behind or before it. See {@link #gap}. */
     public Anchor gapAnchor(int position, @Nullable View view, boolean forward) {
         Anchor anchor = anchor(forward ? position : position - 1, view, forward, false);

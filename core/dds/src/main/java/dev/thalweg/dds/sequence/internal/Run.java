@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * operation can refer to it.
  */
 public final class Run extends Item {
+    private static final int MANY_ANCHORS = 32;
+
     /** A string, or an object that stands for all units of one insertion. The run is a part of it. */
     Object content;
     int start;
@@ -100,6 +102,11 @@ public final class Run extends Item {
             }
         }
         return length;
+    }
+
+    /** Returns whether it has so many anchors that each cut would take long. */
+    boolean isCrowded() {
+        return anchors != null && anchors.size() >= MANY_ANCHORS;
     }
 
     /** Returns the end of its chain of copies. */
