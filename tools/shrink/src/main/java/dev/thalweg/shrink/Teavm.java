@@ -43,7 +43,7 @@ final class Teavm {
         build.setLog(new EmptyTeaVMToolLog());
         build.setClassPathEntries(classPath);
         build.setMainClass(program.mainClass());
-        build.setTransformers(new String[] {Omissions.class.getName()});
+        build.setTransformers(new String[] {Omissions.class.getName(), Lookups.class.getName()});
         build.setEntryPointName("main");
         build.setTargetType(js ? TeaVMTargetType.JAVASCRIPT : TeaVMTargetType.WEBASSEMBLY_GC);
         build.setTargetDirectory(file.resolveSibling("").toString());

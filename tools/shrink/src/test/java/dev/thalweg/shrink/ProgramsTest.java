@@ -63,6 +63,11 @@ class ProgramsTest {
         assertThat(folder.resolve("small.mjs")).content().contains(".lastIndexOf(", ".charCodeAt.call(");
     }
 
+    @Test
+    void viewsFindAKeyWithAsFewComparisonsAsOnTheJvm() throws Exception {
+        assertThat(run("small.mjs", "console.log(tides.lookUp(1000));").lines()).containsExactly(Tides.lookUp(1000));
+    }
+
     /* A known failure of Initializers. This test fails once it is fixed. */
     @Test
     void anInitializerReadsAMutableStaticFieldTooEarly() throws Exception {

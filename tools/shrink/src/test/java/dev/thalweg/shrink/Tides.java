@@ -1,5 +1,9 @@
 package dev.thalweg.shrink;
 
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import org.teavm.jso.JSExport;
 
@@ -107,5 +111,38 @@ public final class Tides {
             }
         }
         return bar.toString();
+    }
+
+    /** Looks up each key of a map through its views, and returns the number of found keys and of comparisons. */
+    @JSExport
+    public static String lookUp(int count) {
+        int[] comparisons = {0};
+        record Gauge(int number, int[] comparisons) {
+            @Override
+            public boolean equals(Object other) {
+                comparisons[0]++;
+                return other instanceof Gauge gauge && gauge.number == number;
+            }
+
+            @Override
+            public int hashCode() {
+                return number;
+            }
+        }
+        Map<Gauge, String> levels = new HashMap<>();
+        for (int i = 0; i < count; i++) {
+            levels.put(new Gauge(i, comparisons), "low");
+        }
+        Map<Gauge, String> view = Collections.unmodifiableMap(levels);
+        Set<Gauge> keys = Collections.unmodifiableSet(levels.keySet());
+        int found = 0;
+        for (int i = 0; i <= count; i++) {
+            Gauge gauge = new Gauge(i, comparisons);
+            if (view.containsKey(gauge) && "low".equals(view.get(gauge)) && view.keySet().contains(gauge)
+                    && keys.contains(gauge)) {
+                found++;
+            }
+        }
+        return found + " " + comparisons[0];
     }
 }
