@@ -1,9 +1,10 @@
 import { adapterListeners } from "../../internal/adapters.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
-import type { Container, ThalwegError } from "../../thalweg.js";
+import type { Container, RestoreOptions, ThalwegError } from "../../thalweg.js";
 import { BaseElement } from "../base.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import { inWords } from "../values.js";
+import type { Target } from "./confirmation.js";
 import { Names } from "./names.js";
 import { failureOf, resultOf } from "./results.js";
 import { RESTORE, Row, type Host } from "./row.js";
@@ -143,11 +144,9 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     }
 
     protected render(): void {
-        const { texts, language, container, parts } = this;
+        const { texts, language, container } = this;
         const host = this.#host;
         const timeline = host?.timeline;
-        const everything = Object.keys(container?.initialObjects ?? {});
-        const mayEdit = (some: readonly string[]) => parts?.length !== 0 && !container?.disposed && some.every((part) => container?.canEdit(part));
         const entries = timeline?.entries(this.#onlyNamed.checked) ?? [];
         const names = container && this.#names(container);
         this.#rows = new Map(entries.map((entry) => [entry.key, Object.assign(this.#rows.get(entry.key) ?? new Row(entry, host!), { entry })]));
@@ -156,7 +155,7 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         }
         setChildren(this.#list, [...this.#rows.values()].flatMap((row, i) => {
             const { time } = row.entry;
-            row.render(names!, row === this.#open, mayEdit(parts ?? everything));
+            row.render(names!, row === this.#open);
             return [time && time.toDateString() !== entries[i - 1]?.time?.toDateString() && h("li", "muted name", {}, dayOf(time, language)), row.element];
         }));
         const loaded = timeline?.loaded === true;
@@ -173,7 +172,7 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         setChildren(this.#tools, loaded ? [(this.#onlyNamed.checked || timeline.entries(true).length > 0) && this.#filter, timeline.current > 0 && this.#compare] : []);
         this.#comparison?.render(names!);
         setChildren(this, [
-            loaded && mayEdit(everything) && this.#naming,
+            loaded && this.#mayEdit() && this.#naming,
             this.#tools.hasChildNodes() && this.#tools,
             this.#result,
             this.#comparison?.element,
@@ -181,6 +180,12 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             entries.length > 0 && this.#list,
             timeline?.hasEarlier && !this.#onlyNamed.checked && this.#earlier,
         ]);
+    }
+
+    /* Whether the user may edit one of some parts, by default of all. */
+    #mayEdit(some: readonly string[] = Object.keys(this.container?.initialObjects ?? {})): boolean {
+        const { container, parts } = this;
+        return parts?.length !== 0 && !container?.disposed && some.some((part) => container?.canEdit(part));
     }
 
     #names(container: Container): Names {
@@ -195,7 +200,10 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             container,
             timeline: Object.assign(new Timeline(client, container.id, this.update), { inSight: this.#approached }),
             select: (row, point) => this.#select(row, point),
-            restore: (point) => this.#restore(point),
+            names: () => this.#names(container),
+            mayRestore: (part) => (part ? this.parts?.includes(part) !== false && this.#mayEdit([part]) : this.#mayEdit(this.parts)),
+            preview: async (target) => (await this.#synced()).client.previewRestore(container.id!, target.point, this.#options(target)),
+            restore: (target, digest) => this.#restore(target, digest),
             compare: (entry, origin) => this.#showComparison(entry, origin),
             explain: (error) => failureOf(error, this.texts),
         } : undefined;
@@ -286,19 +294,21 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         }
     }
 
-    /* Runs a request after the service has the edits of this page, and resolves with the text of a failure. */
-    async #write(request: (timeline: Timeline) => Promise<string>): Promise<string | undefined> {
+    /* Waits until the service has the edits of this page. */
+    async #synced(): Promise<Timeline> {
         const { container, timeline } = this.#host!;
-        this.#report("");
         if (container.connectionState === "disconnected") {
-            return this.texts.reasonOffline;
+            throw Object.assign(new Error("the document is not connected"), { status: 0 });
         }
+        await container.synced({ signal: AbortSignal.timeout(SYNC_MILLIS) });
+        return timeline;
+    }
+
+    /* Runs a request, and shows the text with which it resolves. */
+    async #write(request: (timeline: Timeline) => Promise<string>): Promise<void> {
+        this.#report("");
         try {
-            await container.synced({ signal: AbortSignal.timeout(SYNC_MILLIS) });
-            this.#report(await request(timeline));
-            return undefined;
-        } catch (error) {
-            return failureOf(error, this.texts);
+            this.#report(await request(await this.#synced()));
         } finally {
             this.#refresh();
         }
@@ -309,23 +319,26 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         if (name === "") {
             return this.#name.focus();
         }
-        const failure = await this.#write(async ({ client, id }) => {
+        await this.#write(async ({ client, id }) => {
             await client.saveVersion(id, name);
             this.#name.value = "";
             return this.texts.historySaved;
-        });
-        if (failure) {
-            this.#report(failure, true);
-        }
+        }).catch((error: unknown) => this.#report(failureOf(error, this.texts), true));
     }
 
-    async #restore(point: number): Promise<string | undefined> {
-        const { container } = this.#host!;
-        const failure = await this.#write(async ({ client, id }) => resultOf(await client.restore(id, point, { parts: this.parts }), this.#names(container)));
-        if (!failure) {
-            this.#result.focus();
-            this.#select();
+    #options({ only }: Target, digest?: string): RestoreOptions {
+        if (!only) {
+            return { parts: this.parts, digest };
         }
-        return failure;
+        // Its values can be large, and the service does not need them.
+        const { before: _before, after: _after, ...place } = only;
+        return { parts: [place], digest };
+    }
+
+    async #restore(target: Target, digest?: string): Promise<void> {
+        const host = this.#host!;
+        await this.#write(async ({ client, id }) => resultOf(await client.restore(id, target.point, this.#options(target, digest)), host.names(), !!target.only));
+        this.#result.focus();
+        this.#select();
     }
 }

@@ -39,7 +39,7 @@ export class Names {
     field({ part, path: whole, identifiers = [] }: StoredChange, path = whole): string {
         const index = path.findLastIndex(isIndex);
         const name = nameOf(path);
-        const label = this.#label(part, path);
+        const label = this.label(part, path);
         if (index < 0) {
             // The keys of a map can be the identifiers of another part's rows.
             const id = path.find(isUuid);
@@ -57,15 +57,15 @@ export class Names {
             // The values of the change name the row.
             return label;
         }
-        const row = this.quote(title) || `${this.#label(part, path.slice(0, index))} ${number}`;
+        const row = this.quote(title) || `${this.label(part, path.slice(0, index))} ${number}`;
         return name ? this.texts.valueField(label, row) : row;
     }
 
     /** Names a field in all rows of its list. */
     column(part: string, path: readonly string[]): string {
         const index = path.findLastIndex(isIndex);
-        const list = index < 0 ? "" : this.#label(part, path.slice(0, index));
-        return !list ? this.#label(part, path) : nameOf(path) ? `${this.#label(part, path)} (${list})` : list;
+        const list = index < 0 ? "" : this.label(part, path.slice(0, index));
+        return !list ? this.label(part, path) : nameOf(path) ? `${this.label(part, path)} (${list})` : list;
     }
 
     /** Whether the value of a field must not be shown. */
@@ -104,7 +104,8 @@ export class Names {
         return this.quote(text, limit);
     }
 
-    #label(part: string, path: readonly string[]): string {
+    /** Names a field without its row. */
+    label(part: string, path: readonly string[]): string {
         // The row of a list has no label of its own.
         return (nameOf(path) || path.length === 0 ? this.#find(part, path).label : undefined) ?? inWords(nameOf(path) || part);
     }

@@ -1,14 +1,12 @@
 // What thalweg-history says about its requests.
 
 import { isTechnical } from "../../forms/problems.js";
-import type { RestoreResult, ThalwegError } from "../../thalweg.js";
-import { linkReason } from "../link-reasons.js";
+import { identify } from "../../internal/reasons.js";
+import type { RestorePreview, RestoreResult, ThalwegError } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
-import { bareReason, isAboutComments, reasonKeyOf } from "../reasons.js";
+import { bareReason, isAboutComments, linkReason, reasonKeyOf } from "../reasons.js";
 import type { Names } from "./names.js";
 
-/* See "Restore of a linked document" in docs/specifications/history.md. */
-const KEPT = /^(.*?): the (?:field (.+?)|linked text), which /;
 const PROVIDER = /^tokenProvider: /;
 /* The body of a response, as from a proxy, or a stored value. */
 const DATA = /\{\s*"|^\s*</;
@@ -25,7 +23,7 @@ export function failureOf(error: unknown, texts: Messages): string {
         return words === undefined ? texts.reasonNoAccess
             : isTechnical({ reason, code: "invalid-value" }) ? texts.reasonInvalid
                 // Any other refusal has the text of a rule, a hook or a constraint.
-                : DATA.test(words) ? texts.reasonFailed : linkReason(words, texts) ?? words;
+                : DATA.test(words) ? texts.reasonFailed : linkReason({ reason: words }, texts) ?? words;
     }
     return key ? texts[key] : {
         0: texts.reasonOffline, 401: texts.reasonSignedOut, 410: texts.historyGone, 413: texts.reasonTooLarge,
@@ -33,19 +31,70 @@ export function failureOf(error: unknown, texts: Messages): string {
     }[status] ?? texts.reasonFailed;
 }
 
-/** Returns what a user reads about a restore. Each omission begins with the name of its part, and its reason is for developers. */
-export function resultOf({ omitted, unchanged }: RestoreResult, names: Names): string {
+/** The names of what a restore leaves out. */
+interface Omitted {
+    readonly kept: string;
+    readonly lost: string;
+    readonly inexact: string;
+    readonly comments: boolean;
+}
+
+/* Reads a line of an earlier release, which ends with its reason. */
+function parse(line: string): { key: string | undefined; arguments: readonly string[] | undefined } {
+    const found = identify({ reason: line });
+    return { key: found?.key, arguments: found?.arguments.slice(0, -1) };
+}
+
+/* See "Restore of a linked document" in docs/specifications/history.md. Each line begins with the name of its part. */
+function omittedIn({ omitted, omissions }: RestoreResult | RestorePreview, names: Names): Omitted {
+    const [kept, lost, inexact] = [new Set<string>(), new Set<string>(), new Set<string>()];
+    let comments = false;
+    omitted.forEach((reason, i) => {
+        const { key, arguments: [part = reason.split(/: | at \//)[0]!, field, row] = [] } = omissions?.[i] ?? parse(reason);
+        const name = names.column(part, field?.split(".") ?? []);
+        const title = row && names.value(JSON.parse(row), part, []);
+        if (key === "historyCommentsStay") {
+            comments = true;
+        } else if (key === "historyKept" || key === "historyRowStays") {
+            kept.add(key === "historyRowStays" && title ? `${title} (${name})` : name);
+        } else if (key === "historyRowGone") {
+            lost.add(`${title || names.texts.valueEntry} (${name})`);
+        } else if (key === "historyNotReturned") {
+            lost.add(title ? names.texts.valueField(names.label(part, field!.split(".")), title) : name);
+        } else {
+            inexact.add(name);
+        }
+    });
+    return { kept: [...kept].join(", "), lost: [...lost].join(", "), inexact: [...inexact].join(", "), comments };
+}
+
+/** Returns what a user reads below the changes of a preview. */
+export function forecastOf(preview: RestorePreview, names: Names): string {
     const { texts } = names;
-    const [kept, inexact] = [new Set<string>(), new Set<string>()];
-    for (const line of omitted.filter((each) => !isAboutComments(each))) {
-        console.warn(`Thalweg: not restored: ${line}`);
-        const [, part, field] = KEPT.exec(line) ?? [];
-        (part === undefined ? inexact : kept).add(names.column(part ?? line.split(/: | at \//)[0]!, field?.split(".") ?? []));
-    }
+    const { kept, lost, inexact } = omittedIn(preview, names);
     return [
-        unchanged ? texts.historyNotRestored : kept.size > 0 ? texts.historyPartlyRestored : texts.historyRestored,
-        kept.size > 0 && texts.historyKept([...kept].join(", ")),
-        omitted.some(isAboutComments) && texts.historyCommentsStay,
-        inexact.size > 0 && texts.historyOmitted([...inexact].join(", ")),
+        preview.changes.length === 0 && texts.historyNoEffect,
+        kept && texts.historyStays(kept),
+        lost && texts.historyLost(lost),
+        inexact && texts.historyInexact(inexact),
+    ].filter(Boolean).join(" ");
+}
+
+/**
+ * Returns what a user reads about a restore, and logs the reasons of its omissions for developers.
+ *
+ * @param single whether it was that of one field, row or text
+ */
+export function resultOf(result: RestoreResult, names: Names, single: boolean): string {
+    const { texts } = names;
+    const { kept, lost, inexact, comments } = omittedIn(result, names);
+    const [whole, partial] = single ? [texts.historyReverted, texts.historyPartlyReverted] : [texts.historyRestored, texts.historyPartlyRestored];
+    result.omitted.filter((line) => !isAboutComments(line)).forEach((line) => console.warn(`Thalweg: not restored: ${line}`));
+    return [
+        result.unchanged ? texts.historyNotRestored : kept || lost ? partial : whole,
+        kept && texts.historyKept(kept),
+        lost && texts.historyLost(lost),
+        comments && texts.historyCommentsStay,
+        inexact && texts.historyOmitted(inexact),
     ].filter(Boolean).join(" ");
 }

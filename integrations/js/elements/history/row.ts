@@ -1,7 +1,7 @@
 // One entry in the list of thalweg-history.
 
 import { same } from "../../stores/store.js";
-import type { StoredChange, StoredEdit } from "../../thalweg.js";
+import type { RestorePreview, StoredChange, StoredEdit } from "../../thalweg.js";
 import { nameOf } from "../authors.js";
 import { avatar } from "../avatar.js";
 import { button, h, icon, iconButton, setAttributes, setChildren, setText } from "../dom.js";
@@ -9,6 +9,7 @@ import type { Messages } from "../messages/index.js";
 import { relativeTime } from "../time.js";
 import { bodyOf } from "../values.js";
 import { changedBlocks } from "./comparison.js";
+import { confirmation, type Target } from "./confirmation.js";
 import type { Names } from "./names.js";
 import { withoutRebuild } from "./rebuilds.js";
 import { stepsOf, type Step } from "./steps.js";
@@ -20,6 +21,7 @@ const PAGE_STEPS = 50;
 const MAX_AVATARS = 3;
 const HOUR = 3_600_000;
 const CHEVRON = "M4 6l4 4 4-4";
+const REVERT = "M5.5 3L2.5 6l3 3M2.5 6H10a3.5 3.5 0 0 1 0 7H7";
 export const RESTORE = "M2.5 2.5v3h3M2.6 5.5A6 6 0 1 1 2 8.5M8 5v3l2 1.5";
 
 /** What a row needs of its element. */
@@ -28,8 +30,12 @@ export interface Host {
     readonly timeline: Timeline;
     /** Opens a row and reports a point of it, or closes the open one. */
     select(row?: Row, point?: number): void;
-    /** Resolves with the text of a failure. */
-    restore(point: number): Promise<string | undefined>;
+    names(): Names;
+    /** Whether the user may restore something in a part, or else in any. */
+    mayRestore(part?: string): boolean;
+    preview(target: Target): Promise<RestorePreview>;
+    /** Restores, and shows the result. */
+    restore(target: Target, digest?: string): Promise<void>;
     /** Compares the version of an entry with the present one. */
     compare(entry: Entry, origin: HTMLElement): void;
     /** Returns what a user reads about a failed request. */
@@ -43,7 +49,7 @@ export class Row {
     readonly #more = button("", () => this.#showMore(), "quiet muted");
     readonly #comparison = h("div", "comparison", { role: "group", tabindex: "0", dir: "auto" });
     readonly #note = h("div", "muted", { role: "status" });
-    readonly #restore = button("", () => this.#ask(this.entry.sequenceNumber, this.#restore));
+    readonly #restore = button("", () => this.#ask({ point: this.entry.sequenceNumber }, this.#restore));
     readonly #compare = button("", () => this.host.compare(this.entry, this.#compare));
     #items = new Map<string, HTMLElement>();
     #confirmation: HTMLElement | undefined;
@@ -61,9 +67,10 @@ export class Row {
 
     constructor(public entry: Entry, private readonly host: Host) {}
 
-    render(names: Names, open: boolean, mayRestore: boolean): void {
+    render(names: Names, open: boolean): void {
         const { entry, host: { timeline } } = this;
         const { texts } = names;
+        const mayRestore = open && this.host.mayRestore();
         if (open !== this.#open) {
             [this.#open, this.#limit, this.#confirmation] = [open, open ? PAGE_STEPS : FOLDED_STEPS, undefined];
             this.#requested = this.#details === "failed" ? undefined : this.#requested;
@@ -75,14 +82,14 @@ export class Row {
         this.#describe(timeline.editsOf(entry), names);
         // A button for one more step would take as much room as that step.
         const hidden = this.#steps.length > this.#limit + 1 ? this.#steps.length - this.#limit : 0;
-        this.#renderSteps(this.#steps.length - hidden, texts, open && mayRestore);
+        this.#renderSteps(this.#steps.length - hidden, texts, mayRestore);
         setText(this.#more, texts.historyMore(hidden));
         setText(this.#note, this.#details === "failed" ? texts.historyChangesFailed : texts.loading);
         setText(this.#restore, texts.historyRestore);
         setText(this.#compare, texts.historyCompareWithPresent);
         setAttributes(this.#comparison, { "aria-label": texts.historyText });
         const earlier = open && entry.sequenceNumber < timeline.current;
-        const restore = open && mayRestore && (this.#confirmation ?? (earlier && this.#restore));
+        const restore = mayRestore && (this.#confirmation ?? (earlier && this.#restore));
         setChildren(this.element, [this.#head, restore, earlier && !this.#confirmation && this.#compare, this.#steps.length > 0 && this.#list, hidden > 0 && this.#more, ...open ? [
             this.#details !== "loaded" && this.#note,
             this.#comparison.hasChildNodes() && this.#comparison,
@@ -129,14 +136,17 @@ export class Row {
     }
 
     #renderSteps(count: number, texts: Messages, mayRestore: boolean): void {
-        this.#items = new Map(this.#steps.slice(0, count).map(({ user, point, text }, i, steps) => {
+        this.#items = new Map(this.#steps.slice(0, count).map(({ user, point, text, revert }, i, steps) => {
             // The button of the row restores its last step.
             const restorable = mayRestore && i > 0 && point !== steps[i - 1]!.point;
-            const key = JSON.stringify([point, text, restorable]);
-            const create = () => {
-                const restore: HTMLElement = iconButton(RESTORE, texts.historyRestoreStep, () => this.#ask(point, restore));
-                return h("li", "", {}, h("span", "", { dir: "auto" }, h("bdi", "", {}, nameOf(user, texts)), " ", h("span", "", {}, text)), restorable && restore);
+            const revertible = mayRestore && revert !== undefined && this.host.mayRestore(revert.only!.part);
+            const key = JSON.stringify([point, text, restorable, revertible, revert?.only!.path]);
+            const action = (shape: string, label: string, target: Target) => {
+                const origin: HTMLElement = iconButton(shape, label, () => this.#ask(target, origin));
+                return origin;
             };
+            const create = () => h("li", "", {}, h("span", "", { dir: "auto" }, h("bdi", "", {}, nameOf(user, texts)), " ", h("span", "", {}, text)),
+                restorable && action(RESTORE, texts.historyRestoreStep, { point }), revertible && action(REVERT, texts.historyRevert, revert));
             return [key, this.#items.get(key) ?? create()];
         }));
         setChildren(this.#list, [...this.#items.values()]);
@@ -180,38 +190,26 @@ export class Row {
         element.update();
     }
 
-    #ask(point: number, origin: HTMLElement): void {
-        const { texts, update } = this.host.element;
-        const question = origin === this.#restore ? texts.historyQuestion : texts.historyStepQuestion;
+    #ask(target: Target, origin: HTMLElement): void {
+        const { texts } = this.host.element;
+        const isOfRow = origin === this.#restore;
         const close = () => {
             this.#confirmation = undefined;
             this.#stepConfirmation?.remove();
         };
-        const failure = h("div", "error", { role: "alert", dir: "auto" });
-        const cancel = button(texts.cancel, () => {
+        close();
+        // Its update must come before the card takes the focus.
+        this.host.select(this, target.only ? this.entry.sequenceNumber : target.point);
+        const question = isOfRow ? texts.historyQuestion : target.only ? texts.historyRevertQuestion : texts.historyStepQuestion;
+        const card = confirmation(question, target, this.host, () => {
             close();
             this.host.select(this, this.entry.sequenceNumber);
             queueMicrotask(() => origin.focus());
         });
-        const restore = async () => {
-            // A disabled button would lose the focus.
-            if (!confirm.hasAttribute("aria-disabled")) {
-                setAttributes(confirm, { "aria-disabled": "true" });
-                setText(failure, await this.host.restore(point) ?? "");
-                setAttributes(confirm, { "aria-disabled": false });
-                update();
-            }
-        };
-        const confirm = button(texts.historyConfirm, () => void restore(), "primary");
-        const card = h("div", "card", { "role": "group", "aria-label": question },
-            h("div", "", { dir: "auto" }, question), failure, h("div", "actions", {}, cancel, confirm));
-        close();
-        if (origin === this.#restore) {
+        if (isOfRow) {
             this.#confirmation = card;
         } else {
-            origin.after(this.#stepConfirmation = card);
+            origin.parentElement!.append(this.#stepConfirmation = card);
         }
-        this.host.select(this, point);
-        queueMicrotask(() => cancel.focus());
     }
 }

@@ -5,7 +5,8 @@ import { DELETION, FORMAT, INSERTION, withoutTags } from "../../suggestions/tags
 import type { Attributes } from "../../thalweg-local.js";
 import type { Author, StoredChange, StoredEdit } from "../../thalweg.js";
 import { bodyOf, isResolution, memberOf } from "../values.js";
-import { charactersOf, isElement, isEmpty, isObject, isText, repeatedIn } from "./changes.js";
+import { charactersOf, isElement, isEmpty, isIndex, isObject, isText, repeatedIn } from "./changes.js";
+import type { Target } from "./confirmation.js";
 import { Decisions } from "./decisions.js";
 import type { Names } from "./names.js";
 import type { HistoryProperties } from "./types.js";
@@ -18,6 +19,8 @@ export interface Step {
     point: number;
     /** The words after the name of the user. */
     text: string;
+    /** The restore that takes it back, unless it changes no field, row or text. */
+    readonly revert?: Target | undefined;
 }
 
 /** What one user has typed and deleted at one place of a text. */
@@ -35,6 +38,14 @@ const gains = ({ before, after }: StoredChange, key: string) => has(after, key) 
 const formatOf = (content: unknown) => withoutTags(memberOf(content, "properties") as Attributes | undefined);
 /* An editor strikes what an author deletes from their own suggestion, before it removes that. */
 const strikes = (change: StoredChange) => change.kind === "format" && gains(change, DELETION) && !has(change.before, INSERTION);
+
+/* Comments and suggestions have their own buttons, and the cells of a matrix return only together. */
+function revertOf(only: StoredChange, point: number): Target | undefined {
+    const { kind, path, position, before, after } = only;
+    const isReview = bodyOf(after ?? before) !== undefined || isResolution(after ?? before) || has(after, INSERTION) || strikes(only) || gains(only, FORMAT);
+    const isMatrix = position === undefined ? !isElement(only) && isIndex(path.at(-1)) && isIndex(path.at(-2)) : !isText(only);
+    return kind === "other" || isReview || isMatrix ? undefined : { point: point - 1, only };
+}
 
 /** Returns the steps of some edits, the latest one first. */
 export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: HistoryProperties["describe"]): Step[] {
@@ -59,7 +70,8 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
             if (own === undefined && !decision && isText(change) && change.kind !== "format" && !change.listsContent && change.part) {
                 let passage = open.get(user.id);
                 if (!passage || !continues(passage, change)) {
-                    passage = { step: { kind: "typing", user, point, text: "" }, first: change, suggested: has(change.after, INSERTION), start: change.position!, inserted: [], deleted: [] };
+                    const step: Step = { kind: "typing", user, point, text: "", revert: revertOf(change, point) };
+                    passage = { step, first: change, suggested: has(change.after, INSERTION), start: change.position!, inserted: [], deleted: [] };
                     // A suggested replacement can strike the old words in an edit of its own.
                     const last = steps.at(-1);
                     if (passage.suggested && last?.kind === "strike" && last.user.id === user.id && struck!.structure === change.structure
@@ -82,9 +94,11 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
             struck = kind === "strike" ? change : struck;
             // Other changes describe a suggested replacement, a deleted thread, and the fields of a new object of a tree.
             const listed = change.kind === "format" ? replaces : change.kind === "remove" ? deletesComment && isResolution(change.before) : isRepeated(change);
-            for (const text of (own !== undefined ? [own] : listed ? [] : sentencesOf(change, names)).filter(Boolean)) {
-                steps.push({ kind, user, point, text });
-                open.delete(user.id);
+            for (const each of own !== undefined ? [change] : listed ? [] : fieldsOf(change)) {
+                for (const text of (own !== undefined ? [own] : sentencesOf(each, names)).filter(Boolean)) {
+                    steps.push({ kind, user, point, text, revert: revertOf(each, point) });
+                    open.delete(user.id);
+                }
             }
         }
     }
@@ -138,6 +152,17 @@ function sentenceOf({ first, suggested, inserted, deleted }: Passage, names: Nam
     return before ? texts.changeRemoved(field, before) : texts.changeEdited(field);
 }
 
+/* Divides the change of an object into those of its fields. */
+function fieldsOf(change: StoredChange): StoredChange[] {
+    const { path, kind, position, before, after } = change;
+    if (!isObject(after) || !isObject(before) && !isEmpty(before) || kind === "schema" || kind === "interval" || position !== undefined
+        || isElement(change) || bodyOf(after) !== undefined || isResolution(after)) {
+        return [change];
+    }
+    return Object.keys({ ...before as object, ...after }).flatMap((key) =>
+        fieldsOf({ ...change, kind: "set", path: [...path, key], before: memberOf(before, key), after: memberOf(after, key) } as StoredChange));
+}
+
 function sentencesOf(change: StoredChange, names: Names): string[] {
     const { part, path, kind, before, after, position } = change;
     const { texts } = names;
@@ -168,10 +193,6 @@ function sentencesOf(change: StoredChange, names: Names): string[] {
         // A move is also a change at its old place.
         return kind === "move" && after === undefined ? []
             : [{ insert: texts.changeAdded, remove: texts.changeRemoved, move: moved }[kind as "insert" | "remove" | "move"](names.field(change, list), names.value(after ?? before, part, list))];
-    }
-    if (isObject(after) && (isObject(before) || isEmpty(before))) {
-        return Object.keys({ ...before as object, ...after }).flatMap((key) =>
-            sentencesOf({ ...change, kind: "set", path: [...path, key], before: memberOf(before, key), after: memberOf(after, key) } as StoredChange, names));
     }
     if (same(before, after) || isEmpty(before) && isEmpty(after)) {
         return [];

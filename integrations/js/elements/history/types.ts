@@ -24,7 +24,7 @@ export interface HistoryProperties extends CommonProperties {
      * While the element is visible, it asks for what is new after a pause of one second in the edits, and every 15 seconds during
      * continuous editing. A version that another user names appears with the next edit, or when the element becomes visible again.
      */
-    client?: Pick<ThalwegClient, "history" | "namedVersions" | "changes" | "changesHtml" | "saveVersion" | "restore"> | undefined;
+    client?: Pick<ThalwegClient, "history" | "namedVersions" | "changes" | "changesHtml" | "saveVersion" | "previewRestore" | "restore"> | undefined;
     /** A service document. */
     container?: Container | undefined;
     /**
@@ -33,7 +33,7 @@ export interface HistoryProperties extends CommonProperties {
      */
     describe?: ((change: StoredChange) => string | undefined) | undefined;
     /**
-     * The parts that a restore changes, by default all except comments. Only users who may edit all of them are offered a restore. With
+     * The parts that a restore changes, by default all except comments. Users can take back single changes in those that they may edit. With
      * an empty list, users can neither restore nor name versions.
      */
     parts?: readonly string[] | undefined;

@@ -5,10 +5,10 @@ import type { Handle } from "../../thalweg.js";
 import { nameOf } from "../authors.js";
 import { button, h, iconButton, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
-import { isUuid } from "../values.js";
-import { isEmpty, isText } from "./changes.js";
+import { isText } from "./changes.js";
 import { changedBlocks } from "./comparison.js";
 import { Differences, type Difference } from "./differences.js";
+import { itemOf } from "./items.js";
 import type { Names } from "./names.js";
 import { withoutRebuild } from "./rebuilds.js";
 import type { Host } from "./row.js";
@@ -104,7 +104,8 @@ export class VersionComparison {
         const inputs = [this.#differences, describe, language, names.version];
         if (inputs.some((input, i) => input !== this.#shownResult[i])) {
             this.#shownResult = inputs;
-            setChildren(this.#result, this.#differences?.filter(({ change }) => describe?.(change.stored) !== "").map((each) => this.#itemOf(each, names)) ?? []);
+            setChildren(this.#result, this.#differences?.filter(({ change }) => describe?.(change.stored) !== "")
+                .map((each) => itemOf(each, names, ({ after }) => changedBlocks(String(after), texts))) ?? []);
         }
         const any = this.#result.hasChildNodes();
         setText(this.#note, this.#failure ? `${texts.historyChangesFailed} ${this.#failure}` : !this.#differences ? texts.loading : any ? "" : texts.historyEqual);
@@ -158,28 +159,5 @@ export class VersionComparison {
         if (isWanted()) {
             this.#differences = differences.map((each) => (each.kind === "text" ? { ...each, after: loaded.html.get(each.change.structure!) } : each));
         }
-    }
-
-    #itemOf({ kind, change, before, after }: Difference, names: Names): Element | false {
-        const { texts } = names;
-        const { part } = change;
-        const path = kind === "element" || kind === "move" ? change.path.slice(0, -1) : change.path;
-        const words = (value: unknown) => names.value(value, part, path, Infinity) || (kind === "value" || value === undefined ? "" : texts.valueEntry);
-        const item = (...content: (Element | string | false)[]) =>
-            h("div", "difference", {}, h("div", "name", { dir: "auto" }, names.field(change, path)), h("div", "", { dir: "auto" }, ...content));
-        if (kind === "text") {
-            const blocks = changedBlocks(String(after), texts);
-            return blocks.length > 0 && (names.isSecret(part, path) ? item(texts.valueChanged) : item(...blocks));
-        }
-        if (kind === "order" || kind === "move") {
-            return item(kind === "move" ? texts.valueMoved(words(after)) : texts.valueReordered);
-        }
-        // The identifier of a new row means nothing to a user.
-        if (kind === "value" && isEmpty(before) && (isUuid(String(after)) || change.identifiers?.includes(after as string))) {
-            return false;
-        }
-        const [from, to] = [words(before), words(after)];
-        const marked = (tag: "del" | "ins", label: string, text: string) => text !== "" && h(tag, "", {}, h("span", "visually-hidden", {}, `${label} `), text);
-        return from === to && kind !== "element" ? item(texts.valueChanged) : item(marked("del", texts.valueRemoved, from), " ", marked("ins", texts.valueAdded, to));
     }
 }

@@ -105,6 +105,7 @@ record ElementsScenario(UnaryOperator<String> evaluate, Consumer<String> press) 
         shows(".thalweg-comparison", "ship soon in may");
         yields("Number(document.getElementById('point').textContent) > 0", "true");
         activate("Restore this version");
+        shows(".thalweg-card .thalweg-difference", "Added: “Tools”");
         check();
         keys("Tab", "Enter");
         yields("bob.order.title", "Tools");

@@ -300,8 +300,11 @@ class StatusAndHistoryIT extends OrderForms {
         assertThat(latest.locator("del")).hasText("May");
         assertThat(latest.locator("ins")).hasText("June");
 
-        latest.locator("li button").last().click();
+        latest.getByLabel("Restore the version after this change").last().click();
+        assertThat(latest.locator(".thalweg-card .thalweg-difference").last())
+                .containsText("Removed: June Added: May");
         Axe.findsNothingSerious(page, "confirmation");
+        browser.expect(".*not connected.*");
         run("ada.container.disconnect()");
         button("Restore").click();
         assertThat(latest.getByRole(AriaRole.ALERT)).hasText("This needs a connection to the server.");
@@ -321,6 +324,32 @@ class StatusAndHistoryIT extends OrderForms {
         run("$('thalweg-history').describe = ({ path }) => path[0] === 'priority' ? 'escalated' : ''");
         assertThat(steps).containsText(new String[] {"restored", BOB + " escalated", "created"});
         assertThat(steps).hasCount(3);
+    }
+
+    @Test
+    void takesBackOneChangeAfterAPreviewThatIsStillTrue() {
+        visit(WRITER, "");
+        asBob("bob.order.priority = 'HIGH'", "bob.order.lines.removeAt(0)", "bob.order.budget = '12.50'");
+        Locator latest = page.locator(".thalweg-period").first();
+        assertThat(steps.first()).containsText("12.50");
+        latest.locator("button").first().click();
+        Locator differences = latest.locator(".thalweg-card .thalweg-difference");
+
+        steps.filter(new Locator.FilterOptions().setHasText("Priority")).getByLabel("Take back this change").click();
+        assertThat(differences).hasText("PriorityRemoved: “Pressing” Added: “Can wait”");
+        browser.expect(".*409.*");
+        asBob("bob.order.priority = 'LOW'");
+        button("Restore").click();
+        assertThat(latest.getByRole(AriaRole.ALERT)).containsText("Something has changed meanwhile.");
+        assertThat(latest.locator(".thalweg-card")).containsText("Nothing will change.");
+        button("Cancel").click();
+
+        steps.filter(new Locator.FilterOptions().setHasText("removed")).getByLabel("Take back this change").click();
+        assertThat(differences.first()).containsText("Added: “saw”");
+        button("Restore").click();
+        assertThat(page.locator(".thalweg-result")).hasText("The change was taken back.");
+        assertThat(steps.first()).hasText("Ada added “saw” to Lines");
+        assertThat(control(page, "budget")).hasValue("12.50");
     }
 
     @Test

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.nio.file.Path;
@@ -57,10 +58,11 @@ class LinkedHistoryIT {
         awaitState(page, "saved");
     }
 
-    private static void restore(Page page) {
+    private static void restore(Page page, String forecast) {
         page.locator(".thalweg-period > button[aria-expanded]", new Page.LocatorOptions().setHasText("Geprüft"))
                 .click();
         button(page, "Diese Version wiederherstellen").click();
+        assertThat(page.locator(".thalweg-period .thalweg-card").getByRole(AriaRole.STATUS)).hasText(forecast);
         button(page, "Wiederherstellen").click();
     }
 
@@ -95,14 +97,15 @@ class LinkedHistoryIT {
         assertThat(page.locator(".thalweg-difference > .thalweg-name"))
                 .hasText(new String[] {"Saldo", "Nachname", "Raum", "Ort bei „Montag“", "Notizen"});
 
-        String kept = " Unverändert geblieben: Raum, Saldo, Pager, Ort (Dienste).";
-        restore(page);
+        String fields = "Raum, Saldo, Pager, Ort (Dienste).";
+        String kept = " Unverändert geblieben: " + fields;
+        restore(page, "Bleibt unverändert: " + fields);
         assertThat(page.locator(".thalweg-result")).hasText("Die Version wurde teilweise wiederhergestellt." + kept);
         assertThat(application.row("1")).isEqualTo("Bergmann|17|A1|30|250|Neu|Montag|Nord");
         assertThat(steps.first()).hasText("ada hat eine frühere Version wiederhergestellt");
         assertThat(page.locator(".thalweg-difference > .thalweg-name"))
                 .hasText(new String[] {"Saldo", "Raum", "Ort bei „Montag“"});
-        restore(page);
+        restore(page, "Es wird sich nichts ändern. Bleibt unverändert: " + fields);
         assertThat(page.locator(".thalweg-result")).hasText("Es wurde nichts wiederhergestellt." + kept);
     }
 

@@ -1,0 +1,91 @@
+// The card that shows what a restore will do, and asks whether to do it.
+
+import type { RestorePreview, StoredChange, StoredEdit, ThalwegError } from "../../thalweg.js";
+import { button, h, setAttributes, setChildren, setText } from "../dom.js";
+import { charactersOf, isText } from "./changes.js";
+import { Differences } from "./differences.js";
+import { itemOf, marked } from "./items.js";
+import type { Names } from "./names.js";
+import { forecastOf } from "./results.js";
+import type { Host } from "./row.js";
+
+/** A version, or with `only` one field, row or text of it. */
+export interface Target {
+    readonly point: number;
+    readonly only?: StoredChange;
+}
+
+/* A restore inserts the earlier words before it removes the present ones, but readers expect the other order. */
+function inReadingOrder(changes: readonly StoredChange[]): StoredChange[] {
+    const ordered: StoredChange[] = [];
+    for (const change of changes) {
+        const last = ordered.at(-1);
+        const isReplaced = change.kind === "remove" && last?.kind === "insert" && last.position! + charactersOf(last).length === change.position;
+        ordered.splice(isReplaced ? -1 : ordered.length, 0, change);
+    }
+    return ordered;
+}
+
+function itemsOf({ changes }: RestorePreview, names: Names, describe: Host["element"]["describe"]): (Element | false)[] {
+    const differences = new Differences();
+    differences.add({ changes } as StoredEdit);
+    return differences.list().filter(({ change }) => describe?.(change.stored) !== "").map((difference) => itemOf(difference, names, ({ change }) => {
+        const passages = inReadingOrder(changes.filter((each) => each.structure === change.structure && isText(each) && each.kind !== "format"))
+            .map((each) => marked(each.kind === "remove" ? "del" : "ins", charactersOf(each).join("").trim(), names)).filter(Boolean);
+        return passages.length > 0 ? passages.flatMap((passage) => [passage, " "]) : [names.texts.valueChanged];
+    }));
+}
+
+/** Returns the card, and begins to load its preview. */
+export function confirmation(question: string, target: Target, host: Host, close: () => void): HTMLElement {
+    const { texts, describe } = host.element;
+    const list = h("div", "comparison", { "role": "group", "tabindex": "0", "aria-label": texts.historyDifferences });
+    const note = h("div", "muted", { role: "status", dir: "auto" });
+    const failure = h("div", "error", { role: "alert", dir: "auto" });
+    const cancel = button(texts.cancel, close);
+    const confirm = button(texts.historyConfirm, () => void run(shown ? restore : preview), "primary");
+    const card = h("div", "card", { "role": "group", "aria-label": question },
+        h("div", "", { dir: "auto" }, question), note, failure, h("div", "actions", {}, cancel, confirm));
+    /* What the user has seen. It has no digest if the service has no previews. */
+    let shown: Partial<RestorePreview> | undefined;
+
+    async function preview(): Promise<void> {
+        shown = undefined;
+        list.remove();
+        setText(note, texts.loading);
+        const result = await host.preview(target)
+            .catch((error: Partial<ThalwegError>) => (error.status === 404 ? undefined : Promise.reject(error)))
+            .finally(() => setText(note, ""));
+        shown = result ?? {};
+        if (result) {
+            const names = host.names();
+            setChildren(list, itemsOf(result, names, describe));
+            setText(note, forecastOf(result, names));
+            note.before(list.hasChildNodes() ? list : "");
+        }
+    }
+
+    async function restore(): Promise<void> {
+        await host.restore(target, shown!.digest).catch(async (error: Partial<ThalwegError>) => {
+            if (error.status !== 409 || !shown!.digest) {
+                throw error;
+            }
+            await preview();
+            setText(failure, texts.historyPreviewOutdated);
+        });
+    }
+
+    async function run(action: () => Promise<void>): Promise<void> {
+        // A disabled button would lose the focus.
+        if (!confirm.hasAttribute("aria-disabled")) {
+            setAttributes(confirm, { "aria-disabled": "true" });
+            setText(failure, "");
+            await action().catch((error: unknown) => setText(failure, host.explain(error)));
+            setAttributes(confirm, { "aria-disabled": false });
+        }
+    }
+
+    void run(preview);
+    queueMicrotask(() => cancel.focus());
+    return card;
+}
