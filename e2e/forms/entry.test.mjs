@@ -181,3 +181,10 @@ test("waiting ticks follow the ticks and unticks of others", () => {
     const [, effects] = next(waiting, { type: "read", value: ["a", "c"], missing: false, isList: true, text: "b\nd" });
     assert.deepEqual(effects, [{ type: "showText", text: "c\nd" }]);
 });
+
+test("rejected ticks add up with those that have arrived, without a question", () => {
+    const state = { ...INITIAL, stored: ["b"], seen: [["b"]] };
+    const [waiting, effects] = next(state, rejected(OTHER_INVALID, { text: "a", chosen: true, seen: [[]] }));
+    assert.deepEqual(effects, [{ type: "showText", text: "b\na" }]);
+    assert.deepEqual(next(waiting, finish("submit"))[1], [{ type: "write" }]);
+});

@@ -132,6 +132,8 @@ class WaitingValuesIT extends OrderForms {
         reloadWithDelivery(ada);
         assertThat(control(ada, "delivery.note")).hasValue("Gate #2");
         enter(control(ada, "delivery.note"), "Gate 2");
+        // After a reload, each value must be confirmed.
+        List.of("priority", "pays", "days").forEach(name -> control(ada, "delivery." + name).last().press("Enter"));
         awaitStored(Order::delivery, Optional.of(new Delivery(3, "Gate 2", Optional.of(Priority.HIGH),
                 Optional.of(List.of(Payment.CARD, Payment.INVOICE)))));
     }
@@ -189,12 +191,10 @@ class WaitingValuesIT extends OrderForms {
     void aRejectedValueIsReturnedAfterAReloadIfItHidesThatOfAnotherUser(String binding) throws IOException {
         Page ada = open(binding, "Ada", Scopes.ALL);
         Page bob = open(binding, "Bob", Scopes.ALL);
-        ada.evaluate("container.disconnect()");
         enter(control(ada, "title"), "Order #7");
-        enter(control(bob, "title"), "Spares");
-        awaitStored(Order::title, "Spares");
-        ada.evaluate("container.connect()");
         assertThat(ada.getByText("No number signs")).isVisible();
+        enter(control(bob, "title"), "Spares");
+        ada.waitForFunction("order.title === 'Spares'");
 
         ada.onDialog(Dialog::accept);
         ada.reload();
