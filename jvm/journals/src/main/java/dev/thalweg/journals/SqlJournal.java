@@ -21,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
-import java.util.Set;
-import java.util.TreeSet;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.JDBC;
@@ -33,14 +31,15 @@ import org.sqlite.JDBC;
  */
 /*
  * A group of writes is one transaction. It first locks the rows of all its streams in the order of their names, which
- * prevents deadlocks between processes. Then it performs the writes and updates the rows.
+ * prevents deadlocks between processes. Then it performs the writes and updates the rows. Statements are sent in batches,
+ * because a group can have thousands of streams.
  *
  * Rows contain a checksum, because neither database detects all damage in its files.
  */
 public final class SqlJournal implements BlockingJournal {
     private static final int MAX_PAGE = 256;
     private static final int READERS = 4;
-    private static final String ROW = "SELECT id, truncated, version, snapshot_version FROM thalweg_stream WHERE name = ?";
+    private static final int NAMES_PER_QUERY = 64;
 
     private final Opener opener;
     private final SqlDialect dialect;
@@ -102,21 +101,24 @@ public final class SqlJournal implements BlockingJournal {
     @Override
     public List<Written> write(List<JournalWrite> group) throws IOException {
         return inTransaction(open -> {
-            Map<String, Row> rows = new HashMap<>();
-            Set<String> names = new TreeSet<>();
-            for (JournalWrite write : group) {
-                names.add(write.stream());
-            }
-            for (String name : names) {
-                rows.put(name, lock(open, name));
-            }
+            Map<String, Row> rows = lock(open, group.stream().map(JournalWrite::stream).distinct().sorted().toList());
             List<Written> outcomes = new ArrayList<>(group.size());
-            for (JournalWrite write : group) {
-                outcomes.add(write(open, write, Objects.requireNonNull(rows.get(write.stream()))));
+            try (PreparedStatement records = open
+                    .prepareStatement("INSERT INTO thalweg_record (stream, version, sum, bytes) VALUES (?, ?, ?, ?)")) {
+                for (JournalWrite write : group) {
+                    outcomes.add(write(open, records, write, Objects.requireNonNull(rows.get(write.stream()))));
+                }
+                records.executeBatch();
             }
-            for (Row row : rows.values()) {
-                update(open, "UPDATE thalweg_stream SET truncated = ?, version = ? WHERE id = ?", row.truncated,
-                        row.version, row.id);
+            try (PreparedStatement update = open
+                    .prepareStatement("UPDATE thalweg_stream SET truncated = ?, version = ? WHERE id = ?")) {
+                for (Row row : rows.values()) {
+                    update.setInt(1, row.truncated);
+                    update.setInt(2, row.version);
+                    update.setLong(3, row.id);
+                    update.addBatch();
+                }
+                update.executeBatch();
             }
             return outcomes;
         });
@@ -125,7 +127,7 @@ public final class SqlJournal implements BlockingJournal {
     @Override
     public boolean start(StreamStart start) throws IOException {
         return inTransaction(open -> {
-            Row row = lock(open, start.stream());
+            Row row = Objects.requireNonNull(lock(open, List.of(start.stream())).get(start.stream()));
             if (row.version > 0 || row.snapshotVersion >= 0) {
                 return false;
             }
@@ -136,31 +138,58 @@ public final class SqlJournal implements BlockingJournal {
         });
     }
 
-    /* Locks and returns the row of a stream, which is created if necessary. */
-    private Row lock(Connection open, String name) throws SQLException {
+    /* Locks and returns the rows of streams, which are created if necessary. The names are sorted. */
+    private Map<String, Row> lock(Connection open, List<String> names) throws SQLException {
         try (PreparedStatement insert = open.prepareStatement(
                 "INSERT INTO thalweg_stream (name, truncated, version) VALUES (?, 0, 0) ON CONFLICT (name) DO NOTHING")) {
-            insert.setString(1, name);
-            insert.executeUpdate();
+            for (String name : names) {
+                insert.setString(1, name);
+                insert.addBatch();
+            }
+            insert.executeBatch();
         }
-        try (PreparedStatement select = open.prepareStatement(ROW + dialect.forUpdate)) {
-            select.setString(1, name);
-            try (ResultSet row = select.executeQuery()) {
-                if (!row.next()) {
-                    throw new SQLException("the row of stream " + name + " was deleted by another process");
-                }
-                return new Row(row);
+        Map<String, Row> rows = rows(open, names, " ORDER BY " + dialect.orderedName + dialect.forUpdate);
+        for (String name : names) {
+            if (!rows.containsKey(name)) {
+                throw new SQLException("the row of stream " + name + " was deleted by another process");
             }
         }
+        return rows;
     }
 
-    private static Written write(Connection open, JournalWrite write, Row row) throws SQLException {
+    private static Map<String, Row> rows(Connection open, List<String> names, String clauses) throws SQLException {
+        Map<String, Row> rows = new HashMap<>();
+        for (int from = 0; from < names.size(); from += NAMES_PER_QUERY) {
+            List<String> some = names.subList(from, Math.min(names.size(), from + NAMES_PER_QUERY));
+            try (PreparedStatement select = open
+                    .prepareStatement("SELECT id, truncated, version, snapshot_version, name"
+                            + " FROM thalweg_stream WHERE name IN (?" + ", ?".repeat(some.size() - 1) + ")"
+                            + clauses)) {
+                for (int i = 0; i < some.size(); i++) {
+                    select.setString(i + 1, some.get(i));
+                }
+                try (ResultSet found = select.executeQuery()) {
+                    while (found.next()) {
+                        rows.put(found.getString("name"), new Row(found));
+                    }
+                }
+            }
+        }
+        return rows;
+    }
+
+    /* Records are added to a batch, which is executed before any other write. */
+    private static Written write(Connection open, PreparedStatement records, JournalWrite write, Row row)
+            throws SQLException {
+        if (!(write instanceof JournalWrite.Append)) {
+            records.executeBatch();
+        }
         switch (write) {
             case JournalWrite.Append append -> {
                 if (append.expected() != Journal.ANY && append.expected() != row.version) {
                     return Written.refused(row.extent(), row.version);
                 }
-                append(open, append.records(), row);
+                append(records, append.records(), row);
             }
             case JournalWrite.Truncate truncate -> {
                 if (truncate.upTo() > row.version) {
@@ -190,18 +219,14 @@ public final class SqlJournal implements BlockingJournal {
         return Written.made(row.extent());
     }
 
-    private static void append(Connection open, List<byte[]> records, Row row) throws SQLException {
-        try (PreparedStatement insert = open
-                .prepareStatement("INSERT INTO thalweg_record (stream, version, sum, bytes) VALUES (?, ?, ?, ?)")) {
-            for (byte[] record : records) {
-                row.version++;
-                insert.setLong(1, row.id);
-                insert.setInt(2, row.version);
-                insert.setInt(3, JournalLimits.checksum(row.version, record));
-                insert.setBytes(4, record);
-                insert.addBatch();
-            }
-            insert.executeBatch();
+    private static void append(PreparedStatement insert, List<byte[]> records, Row row) throws SQLException {
+        for (byte[] record : records) {
+            row.version++;
+            insert.setLong(1, row.id);
+            insert.setInt(2, row.version);
+            insert.setInt(3, JournalLimits.checksum(row.version, record));
+            insert.setBytes(4, record);
+            insert.addBatch();
         }
     }
 
@@ -266,14 +291,13 @@ public final class SqlJournal implements BlockingJournal {
 
     @Override
     public StreamExtent extent(String stream) throws IOException {
-        return inTransaction(open -> {
-            try (PreparedStatement select = open.prepareStatement(ROW)) {
-                select.setString(1, stream);
-                try (ResultSet row = select.executeQuery()) {
-                    return row.next() ? new Row(row).extent() : StreamExtent.EMPTY;
-                }
-            }
-        });
+        return extents(List.of(stream)).getFirst();
+    }
+
+    @Override
+    public List<StreamExtent> extents(List<String> streams) throws IOException {
+        Map<String, Row> rows = inTransaction(open -> rows(open, streams, ""));
+        return streams.stream().map(rows::get).map(row -> row == null ? StreamExtent.EMPTY : row.extent()).toList();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +63,15 @@ public interface BlockingJournal extends AutoCloseable {
 
     /** See {@link dev.thalweg.replication.Journal#extent}. */
     StreamExtent extent(String stream) throws IOException;
+
+    /** Returns the extents of several streams, in their order. A database can read them together. */
+    default List<StreamExtent> extents(List<String> streams) throws IOException {
+        List<StreamExtent> extents = new ArrayList<>(streams.size());
+        for (String stream : streams) {
+            extents.add(extent(stream));
+        }
+        return extents;
+    }
 
     /** See {@link dev.thalweg.replication.Journal#snapshot}. */
     @Nullable

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /*
  * Calls are queued while the thread waits for the disk. All queued writes are then performed together (group commit),
  * so durability costs one fsync per group instead of one per write. A read causes earlier writes to be performed first
- * only if one of them changes the same stream.
+ * only if one of them changes the same stream. Extents are read in groups, too.
  *
  * If the journal permits it, streams are read on other threads, so that a slow read does not delay other streams. Later
  * calls for a stream that is being read wait until that has ended.
@@ -42,6 +42,8 @@ public final class QueuedJournal implements Journal, AutoCloseable {
          * @param stream the stream, or null for all streams
          */
         record Read(@Nullable String stream, Query<?> query) implements Job {}
+
+        record Extent(String stream, Outcome<StreamExtent> outcome) implements Job {}
 
         /** A stream has been read on another thread. */
         record ReadEnded(String stream) implements Job {}
@@ -67,6 +69,8 @@ public final class QueuedJournal implements Journal, AutoCloseable {
     /* Reads of all streams that wait for writes in these calls. */
     private final List<Job.Read> waiting = new ArrayList<>();
     private final List<Job.Write> group = new ArrayList<>();
+    /* They precede the writes of the group, as far as these have the same streams. */
+    private final List<Job.Extent> extents = new ArrayList<>();
     private boolean ending;
     private volatile boolean closed;
 
@@ -102,7 +106,7 @@ public final class QueuedJournal implements Journal, AutoCloseable {
     @Override
     public void extent(String stream, Outcome<StreamExtent> outcome) {
         JournalLimits.name(stream);
-        submit(new Job.Read(stream, new Query<>(() -> journal.extent(stream), false, outcome)));
+        submit(new Job.Extent(stream, outcome));
     }
 
     @Override
@@ -220,6 +224,14 @@ public final class QueuedJournal implements Journal, AutoCloseable {
                     read(read);
                 }
             }
+            case Job.Extent extent -> {
+                if (!defer(extent.stream, extent)) {
+                    if (affects(group, extent.stream)) {
+                        write(group);
+                    }
+                    extents.add(extent);
+                }
+            }
             case Job.ReadEnded ended -> {
                 List<Job> later = reading.remove(ended.stream);
                 if (later != null) {
@@ -243,7 +255,26 @@ public final class QueuedJournal implements Journal, AutoCloseable {
         return pending && waiting.add(read);
     }
 
+    private void readExtents() {
+        if (extents.isEmpty()) {
+            return;
+        }
+        List<Job.Extent> jobs = List.copyOf(extents);
+        extents.clear();
+        try {
+            List<StreamExtent> read = journal.extents(jobs.stream().map(Job.Extent::stream).toList());
+            for (int i = 0; i < jobs.size(); i++) {
+                Outcome<StreamExtent> outcome = jobs.get(i).outcome;
+                StreamExtent extent = read.get(i);
+                outcomes.execute(() -> outcome.succeeded(extent));
+            }
+        } catch (IOException | RuntimeException e) {
+            jobs.forEach(job -> fail(job, unreadable(e)));
+        }
+    }
+
     private void read(Job.Read read) {
+        readExtents();
         String stream = read.stream;
         if (readers == null || stream == null || !read.query.large) {
             read(read.query);
@@ -269,6 +300,7 @@ public final class QueuedJournal implements Journal, AutoCloseable {
     }
 
     private void write(List<Job.Write> group) {
+        readExtents();
         if (group.isEmpty()) {
             return;
         }
@@ -307,15 +339,19 @@ public final class QueuedJournal implements Journal, AutoCloseable {
             T value = query.reading.read();
             outcomes.execute(() -> query.outcome.succeeded(value));
         } catch (IOException | RuntimeException e) {
-            Failure failure = Failure.temporary(0, "the journal cannot be read: " + e.getMessage());
-            outcomes.execute(() -> query.outcome.failed(failure));
+            outcomes.execute(() -> query.outcome.failed(unreadable(e)));
         }
+    }
+
+    private static Failure unreadable(Exception e) {
+        return Failure.temporary(0, "the journal cannot be read: " + e.getMessage());
     }
 
     private void fail(Job job, Failure failure) {
         switch (job) {
             case Job.Write write -> outcomes.execute(() -> write.outcome.failed(failure));
             case Job.Read read -> outcomes.execute(() -> read.query.outcome.failed(failure));
+            case Job.Extent extent -> outcomes.execute(() -> extent.outcome.failed(failure));
             case Job.ReadEnded ended -> {
             }
             case Job.End end -> {
