@@ -9,7 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the edits of an OR-map of counters. An increment can be undone while its key exists. Adding or removing a key
+ * Records the edits of an OR-map of counters. An increment can be undone while its key exists and no other
+ * client has reset it. Adding or removing a key
  * can be undone only if no other client has changed the key since.
  */
 final class TallyTracker extends Tracker<OrMapOperation> {
@@ -20,6 +21,8 @@ final class TallyTracker extends Tracker<OrMapOperation> {
     private static final class KeyState {
         /** The number of sequenced remote operations on the key. */
         int remoteCount;
+        /** The number of resets among them. */
+        int remoteResets;
         /** The number of parts that refer to the key. */
         int references;
         /** The number of pending operations by undo and redo. */
@@ -74,6 +77,7 @@ final class TallyTracker extends Tracker<OrMapOperation> {
     private final class Add extends KeyPart {
         private final long amount;
         private final boolean opened;
+        private final int remoteResets = state.remoteResets;
 
         Add(String key, long amount) {
             super(key);
@@ -86,6 +90,9 @@ final class TallyTracker extends Tracker<OrMapOperation> {
         Reason revert(List<Runnable> back) {
             if (!present(key)) {
                 return Reason.GONE;
+            }
+            if (state.remoteResets != remoteResets) {
+                return Reason.OVERWRITTEN;
             }
             if (amount != 0) {
                 restore(() -> map.increment(key, -amount));
@@ -157,6 +164,9 @@ final class TallyTracker extends Tracker<OrMapOperation> {
         }
         boolean first = state.remoteCount == state.remoteCountAtRestore;
         state.remoteCount++;
+        if (operation instanceof OrMapOperation.Increment increment && increment.isReset()) {
+            state.remoteResets++;
+        }
         // The other client removed the key that it saw. A pending undo that adds the key again must not preserve it.
         if (operation instanceof OrMapOperation.Remove && state.pendingRestores > 0 && first
                 && present(operation.key())) {

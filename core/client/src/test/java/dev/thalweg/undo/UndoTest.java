@@ -332,6 +332,22 @@ class UndoTest {
     }
 
     @Test
+    void undoesAResetButNoIncrementThatAnotherClientHasReset() {
+        SharedOrMap map = mine.object("tallies", SharedOrMap.TALLY);
+        undo.track(map);
+        map.increment("r", 5);
+        service.settle();
+        map.reset("r");
+        undo.undoOperation();
+        service.settle();
+        assertThat(map.count("r")).isEqualTo(5);
+        theirs.object("tallies", SharedOrMap.TALLY).reset("r");
+        service.settle();
+        assertThat(undo.undoOperation().skipped()).containsExactly(new Skipped(map.id(), "r", Reason.OVERWRITTEN));
+        assertThat(map.count("r")).isZero();
+    }
+
+    @Test
     void undoRestoresRegisterValues() {
         SharedOrMap map = mine.object("registers", SharedOrMap.REGISTER);
         SharedOrMap other = theirs.object("registers", SharedOrMap.REGISTER);
