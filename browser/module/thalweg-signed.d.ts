@@ -57,8 +57,8 @@ export class SignedText extends Editable<Edit> {
 /**
  * A replica of a signed document. It signs the edits of its {@link contents}, and verifies all that it receives.
  *
- * **Use a key for one replica of a document at a time, and only after that replica has all of the key's earlier entries.**
- * Otherwise the key equivocates, and its edits throw an error with the code `state` from then on.
+ * **Without a session, use a key for one replica of a document at a time, and only after that replica has all of the key's earlier
+ * entries.** Otherwise the key equivocates, and its edits throw an error with the code `state` from then on.
  */
 export class SignedReplica<Contents = Tables | SignedText> {
     private constructor();
@@ -74,7 +74,7 @@ export class SignedReplica<Contents = Tables | SignedText> {
     /** Like {@link tables}, for a text. */
     static text(name: string, options: { readonly key: SigningKey }): SignedReplica<SignedText>;
     readonly contents: Contents;
-    /** The public key of this replica. */
+    /** The public key of this replica's author. */
     readonly author: string;
     /** Returns the version of this replica, for {@link itemsSince} at another one. */
     heads(): string[];
@@ -103,8 +103,8 @@ export class SignedReplica<Contents = Tables | SignedText> {
 /** Options of {@link openSignedTables} and {@link openSignedText}. */
 export interface SignedOptions extends TextOptions {
     /**
-     * By default, each opening has a new key, which is always safe. With a key of the application, opening waits for the
-     * server even if the document is stored; see also the warning at {@link SignedReplica}.
+     * The author of the edits. It certifies a new key for this opening, so it can be used offline and on several devices. By
+     * default, each opening is another author.
      */
     readonly key?: SigningKey | undefined;
 }

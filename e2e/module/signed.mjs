@@ -124,6 +124,31 @@ console.log("replicas");
 }
 
 {
+    const key = await SigningKey.generate();
+    const offline = { tokenProvider: { fetchToken: () => new Promise(() => {}) } };
+    const open = (device, more) => openSignedText(unique("notes"), { ...options, key, store: join(folder, device), ...more });
+    for (const device of ["phone", "tablet"]) {
+        await (await open(device)).session.close();
+        const { text, session, replica } = await open(device, offline);
+        assert.equal(replica.author, key.publicKey);
+        session.disconnect();
+        text.insert(0, device);
+        await session.close();
+    }
+    for (const device of ["phone", "tablet"]) {
+        const { session } = await open(device);
+        await session.synced();
+        await session.close();
+    }
+    for (const { text, replica } of [await open("tablet", offline), await openSignedText(unique("notes"), options)]) {
+        assert.match(text.text, /^(phonetablet|tabletphone)$/);
+        assert.deepEqual([...new Set(text.blame(0, text.length).map(({ author }) => author))], [key.publicKey]);
+        assert.deepEqual([replica.alerts(), replica.equivocations()], [[], []]);
+    }
+    console.log("devices");
+}
+
+{
     const { tables, session, replica } = await openSignedTables(unique("votes"), options);
     const votes = tables.table("votes");
     assert.deepEqual([votes.get("java"), votes.writtenBy("java", "for")], [{ for: "tea" }, javaAuthor]);
@@ -131,17 +156,15 @@ console.log("replicas");
     await session.synced();
 
     const key = await SigningKey.generate();
-    const twins = await Promise.all([1, 2].map(() => openSignedTables(unique("votes"), { ...options, key })));
     const reported = new Promise((heard) => replica.on("equivocation", heard));
     const changed = new Promise((heard) => session.on("changed", heard));
-    for (const [index, twin] of twins.entries()) {
-        twin.session.disconnect();
-        twin.tables.table("votes").upsert(`twin ${index}`, {});
-        await twin.replica.itemsSince();
-    }
-    for (const twin of twins) {
-        twin.session.connect();
-        await twin.session.synced();
+    for (const index of [0, 1]) {
+        // Only a replica without a session signs with the key itself.
+        const twin = SignedReplica.tables(unique("votes"), { key });
+        twin.contents.table("votes").upsert(`twin ${index}`, {});
+        const sender = await openSignedTables(unique("votes"), options);
+        await sender.replica.deliver(await twin.itemsSince());
+        await sender.session.synced();
     }
     assert.equal((await reported).author, key.publicKey);
     assert.equal((await changed).changes[0].row_id, "twin 0");

@@ -16,6 +16,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.jvm.journal.BlockingJournal;
+import dev.thalweg.jvm.signing.JvmSigner;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.internal.HistoryRequest;
@@ -691,6 +692,21 @@ public final class ThalwegClient implements AutoCloseable {
     /** Like {@link #adoptText(String, BlockingJournal)}, for tables. */
     public CompletableFuture<SharedDocument<Tables>> adoptTables(String name, BlockingJournal journal) {
         return localFirst.open(name, LocalContents::tables, journal, true);
+    }
+
+    /**
+     * Like {@link #openTables(String)}, for signed tables. Entries that fail a check are logged as warnings.
+     *
+     * @param author whom {@link TypedTable#writtenBy} names. It certifies a new key for this opening, so it can be used on
+     *               several devices
+     */
+    public CompletableFuture<SharedDocument<Tables>> openSignedTables(String name, JvmSigner author) {
+        return localFirst.open(name, localFirst.signedTables(name, author));
+    }
+
+    /** Like {@link #openSignedTables(String, JvmSigner)}, with a folder as in {@link #openText(String, Path)}. */
+    public CompletableFuture<SharedDocument<Tables>> openSignedTables(String name, JvmSigner author, Path folder) {
+        return localFirst.open(name, localFirst.signedTables(name, author), folder, false);
     }
 
     /**

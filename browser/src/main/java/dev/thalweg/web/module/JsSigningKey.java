@@ -33,18 +33,13 @@ final class JsSigningKey {
         BrowserSigner.generate(Outcome.then(outcome, outcome::succeeded));
     }
 
-    /** Generates a key. */
-    static void generate(Outcome<SigningSuite> outcome) {
-        newSigner(Outcome.then(outcome, signer -> outcome.succeeded(of(signer).suite)));
-    }
-
     /**
      * Generates the key for one opening of a document, which writes for the option {@code key} if there is one. That key
      * itself may have signed entries that the store lacks, so that its next one would be an equivocation.
      */
     static void forOpening(String document, JSObject options, Outcome<SigningSuite> outcome) {
         if (Js.missing(Js.member(options, "key"))) {
-            generate(outcome);
+            newSigner(Outcome.then(outcome, signer -> outcome.succeeded(of(signer).suite)));
         } else {
             JsSigningKey kept = option(options);
             kept.generator.accept(Outcome.then(outcome, signer -> kept.suite.delegate(signer, document, outcome)));

@@ -97,7 +97,7 @@ class ModuleSignedIT {
             exchange(machine, peer, client);
             assertThat(ProcessCommand.of("node", "e2e/module/signed.mjs", "web/target/module/thalweg-local.js", url,
                     PROJECT, folder.toString(), author).folder(ROOT).run().lines())
-                    .containsExactly("replicas", "test keys", "stored", "service");
+                    .containsExactly("replicas", "test keys", "stored", "devices", "service");
             exchange(machine, peer, client);
         }
         assertThat(tables(replica).rows("votes")).containsOnlyKeys("java", "node", "twin 0", "twin 1");
