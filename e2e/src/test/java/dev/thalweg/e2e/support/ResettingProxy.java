@@ -3,6 +3,7 @@ package dev.thalweg.e2e.support;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -73,7 +74,13 @@ public final class ResettingProxy implements AutoCloseable {
                     near.close();
                     continue;
                 }
-                Socket far = new Socket(InetAddress.getLoopbackAddress(), ports.getAsInt());
+                Socket far;
+                try {
+                    far = new Socket(InetAddress.getLoopbackAddress(), ports.getAsInt());
+                } catch (ConnectException e) {
+                    near.close();
+                    continue;
+                }
                 near.setTcpNoDelay(true);
                 far.setTcpNoDelay(true);
                 open.add(near);
