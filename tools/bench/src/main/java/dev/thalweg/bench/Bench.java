@@ -2,6 +2,7 @@ package dev.thalweg.bench;
 
 import dev.thalweg.bench.catchup.CatchUpBenchmark;
 import dev.thalweg.bench.editors.EditorsBenchmark;
+import dev.thalweg.bench.entities.EntitiesBenchmark;
 import dev.thalweg.bench.growth.BoardBenchmark;
 import dev.thalweg.bench.growth.GrowthBenchmark;
 import dev.thalweg.bench.growth.HistoryBenchmark;
@@ -47,7 +48,8 @@ import picocli.CommandLine.Command;
     ClusterBenchmark.class, ScaleBenchmark.class, TenantsBenchmark.class,
     GrowthBenchmark.class, SummariesBenchmark.class, BoardBenchmark.class, HistoryBenchmark.class,
     ReplicaBenchmark.class, DraftsBenchmark.class, RejectedUsersBenchmark.class, ThroughputBenchmark.class,
-    RejectionsBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
+    RejectionsBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, EntitiesBenchmark.class,
+    SizeReport.class})
 public final class Bench implements Runnable {
     private Bench() {}
 
