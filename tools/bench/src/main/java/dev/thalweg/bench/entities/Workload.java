@@ -37,7 +37,7 @@ public final class Workload {
      *             seconds after which no more commands are sent
      */
     public static void main(String[] args) throws Exception {
-        Nodes nodes = (Nodes) Class.forName(args[0]).getConstructor(String.class).newInstance(args[1]);
+        Nodes nodes = Class.forName(args[0]).asSubclass(Nodes.class).getConstructor(String.class).newInstance(args[1]);
         new Workload(nodes, ProcessHandle.of(Long.parseLong(args[2])).orElseThrow(),
                 Duration.ofSeconds(Long.parseLong(args[5])))
                 .measure(Integer.parseInt(args[3]), Integer.parseInt(args[4]));
