@@ -8,6 +8,7 @@ import type { FormValue } from "../forms/options.js";
 import { FORMS, isInForm, LIVE, own, type Control } from "./controls.js";
 import type { Modules } from "./modules.js";
 import { detailsOf } from "./opening.js";
+import { listUnsentComments } from "./unsent-comments.js";
 
 /** What stays with a container while elements come and go. */
 interface Shared {
@@ -49,6 +50,7 @@ export class Bindings {
 
     /** Binds the descendants that the element has now. */
     update(): void {
+        listUnsentComments(this.container, detailsOf(this.container).link.comments);
         if ([...this.#forms.keys(), ...this.#elements].some((each) => this.host.contains(each) && !each.hasAttribute(LIVE))) {
             this.#recoverFromMorph();
         }

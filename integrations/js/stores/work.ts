@@ -18,8 +18,8 @@ export type Link = Container | Session<unknown>;
 
 /** Work that the user has done for a document, and that is not among its edits. */
 export type Item =
-    /** A comment that is not sent. It is `stored` if it would survive a reload. */
-    | { readonly kind: "comment"; readonly text: string; readonly stored: boolean; readonly discard: () => void }
+    /** A comment that is not sent. It is `stored` if it would survive a reload. If it `lacksThread`, only the status can show it. */
+    | { readonly kind: "comment"; readonly text: string; readonly stored: boolean; readonly discard: () => void; readonly lacksThread?: true }
     /** Images on their way into a text. */
     | { readonly kind: "images" }
     /** An image that could not be added. */

@@ -95,7 +95,6 @@ class ReloadIT {
         reloadInAnOutage(BrowserControl.of(tab()));
     }
 
-    @Tag("deep")
     @ParameterizedTest
     @ValueSource(strings = {"geckodriver", "WebKitWebDriver"})
     void otherEnginesSendThemOnce(String program) throws Exception {

@@ -9,6 +9,7 @@ import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
@@ -137,6 +138,31 @@ class DocumentReleasesIT {
             assertThat(page.evaluate("saves")).isEqualTo(0);
         }
         assertThat(List.of("6", "7", "8")).map(application::row).containsOnly("Pump||7.00");
+
+        tagged.onDialog(Dialog::accept);
+        tagged.reload();
+        assertThat(status(tagged)).containsText("Valve");
+        assertThat(status(tagged)).containsText("93");
+    }
+
+    @Test
+    void aReleaseWithoutCommentsShowsAnUnsentOneUntilItIsDiscarded() throws Exception {
+        deploy(1);
+        Page page = open("6");
+        page.evaluate("""
+                () => sessionStorage.setItem(
+                    `thalweg/typed/${JSON.stringify([container.user.id, container.id, container[Symbol.for("thalweg.tenant")]])}/comments/thread/earlier`,
+                    JSON.stringify([{ name: "new", text: "Is the weight right?" }]))""");
+        page.onDialog(Dialog::accept);
+        for (int i = 0; i < 2; i++) {
+            page.reload();
+            assertThat(status(page)).containsText("Is the weight right?");
+        }
+
+        button(page, "Discard").click();
+        button(page, "Discard").click();
+        assertThat(status(page)).hasText("Saved");
+        assertThat(page.evaluate("sessionStorage.length")).isEqualTo(0);
     }
 
     @Test
