@@ -1,6 +1,7 @@
 // The notices about work that no view shows any more, and about a document that cannot be opened.
 
 import { isTemporary, type Wanted } from "../../stores/cache.js";
+import { outdatedForms } from "../../stores/outdated.js";
 import { fullQuota } from "../../stores/quota.js";
 import type { Messages } from "../messages/index.js";
 import type { Covered, Waiting } from "./documents.js";
@@ -17,7 +18,7 @@ export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Mes
     const closed = (isMain || work.has("stranded")) && closedNotice(status, texts, container);
     const hasProblems = isMain || !work.closed || work.has("returned", "unsendable", "replaced", "file", "values");
     const files = work.items("file").map(({ file }) => ({ text: "", file }));
-    const comments = work.shown && !work.closed ? [] : work.items("comment");
+    const comments = work.items("comment").filter(({ lacksThread }) => lacksThread || !work.shown || work.closed || outdatedForms.has(work.link));
     return [
         // Edits that the store keeps are sent after the next login.
         closed && !isMain ? { ...closed, reload: false, ...!closed.kept && { dismiss: () => work.dismissEdits() } } : closed || quotaNotice(status, texts),

@@ -124,6 +124,15 @@ class Releases {
         return isFirst ? link("renamed-", First.Original.class, false) : link("renamed-", Second.Renamed.class, false);
     }
 
+    /** Has no comments. */
+    @Bean
+    RowLink plain() {
+        var type = DocumentType.of(parts -> List.of(parts.tree("form", TreeTypes.of("shop", First.Original.class)),
+                parts.object("notes", SharedString.TYPE)));
+        return RowLink.of("plain-", type, First.Original.class, isFirst ? FirstItem.class : SecondItem.class)
+                .html("notes");
+    }
+
     @Bean
     static DocumentAuthorizer access() {
         return (user, id) -> Optional.of(DocumentRole.EDITOR);

@@ -148,7 +148,7 @@ class DocumentReleasesIT {
     @Test
     void aReleaseWithoutCommentsShowsAnUnsentOneUntilItIsDiscarded() throws Exception {
         deploy(1);
-        Page page = open("6");
+        Page page = open("plain/6");
         page.evaluate("""
                 () => sessionStorage.setItem(
                     `thalweg/typed/${JSON.stringify([container.user.id, container.id, container[Symbol.for("thalweg.tenant")]])}/comments/thread/earlier`,
