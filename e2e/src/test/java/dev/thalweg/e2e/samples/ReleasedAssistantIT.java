@@ -44,7 +44,8 @@ class ReleasedAssistantIT {
             assertThat(readAsAgent(ada, address)).contains("Which barge?", "Ask the owner").doesNotContain("could go");
 
             Path redline = folder.resolve("redline.docx");
-            ada.waitForDownload(() -> ada.locator("#redline").click()).saveAs(redline);
+            ada.locator("#prepare").click();
+            ada.waitForDownload(() -> ada.getByText("Download redline").click()).saveAs(redline);
             assertThat(CustomerFile.read(redline)).contains("Form of the owner", "Basel", "Ask the owner")
                     .doesNotContain("could go");
             ada.locator("#file").setInputFiles(redline);

@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -236,7 +235,8 @@ class ReleasedCustomersIT {
             awaitSaved(ada);
 
             restoreCopy(ada, address, stored.resolve("outdated-page.html"), stored.resolve("returned.json"));
-            assertThat(ada.locator("main")).containsText(Pattern.compile("(3|Direct debit) \\(Labels\\)"));
+            // That release has stored the key of a choice without its words.
+            assertThat(ada.locator("thalweg-status")).containsText("Labels3");
             assertThat(ada.locator("[data-thalweg-outdated]")).hasCount(0);
             ada.getByText("Pays monthly").click();
             ada.keyboard().press("End");
