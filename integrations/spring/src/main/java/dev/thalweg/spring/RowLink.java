@@ -348,8 +348,8 @@ public final class RowLink {
     }
 
     /**
-     * Returns a view of this bean whose {@link #prepare}, {@link #refresh}, {@link #removeUnlinked} and
-     * {@link #deleteDocument} work in a tenant. With a {@link TenantResolver}, these methods otherwise throw an
+     * Returns a view of this bean whose {@link #prepare}, {@link #refresh}, {@link #removeUnlinked},
+     * {@link #eraseHistory} and {@link #deleteDocument} work in a tenant. With a {@link TenantResolver}, these methods otherwise throw an
      * {@link IllegalStateException}.
      */
     public RowLink forTenant(String id) {
@@ -385,22 +385,37 @@ public final class RowLink {
     }
 
     /**
-     * Removes from the document of a row the values of all fields that the record lacks, empties some of its texts, and
-     * waits for that. No column is changed. Until then, everyone who opens the document gets these values.
+     * Empties some texts of a row's document that no refresh empties, and waits for that. No column is changed.
      *
-     * <p>Call it after the last instance that links them has stopped, because that would bring them back. Afterwards
-     * call {@link dev.thalweg.jvm.ThalwegClient#eraseHistory(String) eraseHistory}, since the history still has them.
-     * Comments keep their quotations. With open-in-view, this call needs a second connection.
+     * <p>Once no other release runs, each refresh removes the fields that the record lacks, and the linked texts that the
+     * type no longer declares. It keeps a text that may have no other copy: one with pending suggestions, and one that it
+     * has not seen linked. With open-in-view, this call needs a second connection.
      *
      * @param texts the names of parts that are no longer linked. Those that the document lacks are ignored
      * @return the id of the document, or empty if the row has none. No document is created
      * @throws IllegalArgumentException         if one of the texts is linked, or is a part of another type
-     * @throws dev.thalweg.jvm.ServiceException if the document may still have the values: with 409 if it is locked, with
-     *                                          404 if its row is missing, and with 503 if you should call it again
+     * @throws dev.thalweg.jvm.ServiceException if the document may still have the values: with 409 if it is locked, and
+     *                                          with 503 if you should call it again
      */
     public Optional<String> removeUnlinked(Object key, String... texts) {
         String id = documentId(key);
         return definition.running().removeUnlinked(tenantId, id, List.of(texts)) ? Optional.of(id) : Optional.empty();
+    }
+
+    /**
+     * Removes from all documents of this link the values that it no longer shares, and permanently erases their history
+     * with all named versions. That includes the documents of deleted rows. Call it outside a transaction after you have
+     * taken a secret out of the link, and again after a roll-back. It takes some time for each document.
+     *
+     * <p>Comments keep their quotations, and no column is changed.
+     *
+     * @param texts further ones to empty, as for {@link #removeUnlinked}
+     * @return the number of documents
+     * @throws dev.thalweg.jvm.ServiceException with 503 if another release may be running. With 409 if some documents
+     *                                          have failed, such as locked ones; all others have been erased then
+     */
+    public int eraseHistory(String... texts) {
+        return definition.running().eraseHistory(tenantId, List.of(texts));
     }
 
     /**

@@ -12,15 +12,18 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.text.TextEdit;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -35,6 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +84,8 @@ class UnlinkedValuesTest {
 
     private static final List<String> SECRETS = List.of("IBAN-4711", "Appendicitis", "Unpunctual");
 
+    private static final DocumentType<Container> SECOND = DocumentType.of(type(Second.Form.class).schema());
+
     private final Installation installation = new Installation();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
     @TempDir
@@ -114,54 +120,117 @@ class UnlinkedValuesTest {
                 + document.object("biography", SharedString.TYPE).getText();
     }
 
-    @Test
-    void theyStayWithAWarningUntilTheApplicationRemovesThem() throws IOException {
+    private static RowLink first() {
+        return RowLink.of("employee-", type(First.Form.class, "appraisal", "biography"), First.Form.class,
+                Employee.class).text("appraisal").html("biography");
+    }
+
+    private static RowLink second(String... declared) {
+        return RowLink.of("employee-", type(Second.Form.class, declared), Second.Form.class, Employee.class);
+    }
+
+    private void insert(RowLink link, int count) {
+        for (int key = 1; key <= count; key++) {
+            installation.sql.update("insert into employee (id, version, name, account, appraisal, biography)"
+                    + " values (?, 0, 'Kim', 'IBAN-4711', 'Unpunctual', '<p>Engineer</p>')", key);
+            installation.sql.update("insert into absence (id, employee, days, cause) values (?, ?, 3, 'Appendicitis')",
+                    key, key);
+            assertThat(link.prepare(key)).isPresent();
+        }
+    }
+
+    /* Returns what the warnings name after some words. */
+    private List<String> warned(String words) {
+        return warnings.stream().filter(line -> line.contains(words))
+                .map(line -> line.replaceFirst(".* " + words + " (the \\w+ [\\w.]+),.*", "$1")).toList();
+    }
+
+    @BeforeEach
+    void choosePort() throws IOException {
         port = ChildProcess.freePort();
-        deploy(RowLink.of("employee-", type(First.Form.class, "appraisal", "biography"), First.Form.class,
-                Employee.class).text("appraisal").html("biography"), (link, backend) -> {
-                    for (int key = 1; key <= 2; key++) {
-                        installation.sql
-                                .update("insert into employee (id, version, name, account, appraisal, biography)"
-                                        + " values (?, 0, 'Kim', 'IBAN-4711', 'Unpunctual', '<p>Engineer</p>')", key);
-                        installation.sql.update("insert into absence (id, employee, days, cause)"
-                                + " values (?, ?, 3, 'Appendicitis')", key, key);
-                        assertThat(link.prepare(key)).isPresent();
-                    }
-                });
+    }
+
+    @Test
+    void theyLeaveADocumentWithItsNextTokenAndARollBackFillsThemAgain() {
+        deploy(first(), (link, backend) -> insert(link, 1));
         assertThat(warnings).isEmpty();
 
-        DocumentType<Container> second = DocumentType.of(type(Second.Form.class).schema());
-        deploy(RowLink.of("employee-", type(Second.Form.class), Second.Form.class, Employee.class), (link, backend) -> {
-            try (var open = result(backend.openExisting(link.prepare(1).orElseThrow(), second))) {
-                assertThat(link.prepare(2)).isPresent();
-                assertThat(open.read(UnlinkedValuesTest::content)).contains(SECRETS);
-                assertThat(warnings.stream().filter(line -> line.contains("removeUnlinked"))
-                        .map(line -> line.replaceFirst(".* still has (the \\w+ [\\w.]+),.*", "$1")))
-                        .containsExactlyInAnyOrder("the field account", "the field absences.cause",
-                                "the text appraisal", "the text biography");
+        for (int round = 0; round < 2; round++) {
+            deploy(second(), (link, backend) -> {
+                try (var open = result(backend.openExisting("employee-1", SECOND))) {
+                    open.disconnect();
+                    open.edit(now -> now.object("form", SharedTree.TYPE).root().set("name", TreeContent.of("Kim Lee")));
+                    assertThat(link.prepare(1)).isPresent();
+                    open.connect();
+                    save(open, now -> {});
+                }
+                assertThat(result(backend.<Container, String>read("employee-1", SECOND, UnlinkedValuesTest::content)))
+                        .contains("Kim Lee").doesNotContain(SECRETS).doesNotContain("Engineer");
+                assertThat(warned("no longer has")).containsExactlyInAnyOrder("the field account",
+                        "the field absences.cause", "the text appraisal", "the text biography");
+                assertThat(link.eraseHistory()).isOne();
+            });
+            warnings.clear();
+            deploy(first(), (link, backend) -> assertThat(download(link.prepare(1).orElseThrow())).contains(SECRETS));
+        }
+    }
 
-                open.disconnect();
-                open.edit(now -> now.object("form", SharedTree.TYPE).root().set("name", TreeContent.of("Kim Lee")));
-                assertThat(link.removeUnlinked(1, "appraisal", "neverAdded")).contains("employee-1");
-                open.connect();
-                save(open, now -> {});
-                assertThat(open.read(UnlinkedValuesTest::content)).doesNotContain(SECRETS).contains("Engineer");
+    @Test
+    void aNewUserDownloadsNoneOfThem() {
+        deploy(first(), (link, backend) -> insert(link, 1));
+        deploy(second(), (link, backend) -> assertThat(download(link.prepare(1).orElseThrow())).contains("Kim")
+                .doesNotContain(SECRETS));
+    }
+
+    @Test
+    void aTextThatMayHaveNoOtherCopyStaysUntilItIsNamed() {
+        deploy(first(), (link, backend) -> {
+            insert(link, 1);
+            try (var open = result(backend.openExisting("employee-1", SECOND))) {
+                save(open, now -> Suggestions.by(new Author("ada", "Ada"), now.object("appraisal", SharedString.TYPE))
+                        .apply(List.of(new TextEdit.Insert("Never ", JsonObject.EMPTY))));
             }
-            assertThat(installation.sql.queryForObject(
-                    "select concat_ws(' ', name, account, appraisal) from employee where id = 1", String.class))
-                    .isEqualTo("Kim Lee IBAN-4711 Unpunctual");
+        });
+        // As an ordinary text, the biography can get words that its column lacks.
+        deploy(second("biography"), (link, backend) -> link.prepare(1));
+        warnings.clear();
 
-            assertThat(link.removeUnlinked(3)).isEmpty();
-            assertThatIllegalArgumentException().isThrownBy(() -> link.removeUnlinked(2, "form"))
+        deploy(second(), (link, backend) -> {
+            assertThat(download(link.prepare(1).orElseThrow())).contains("Unpunctual", "Engineer");
+            assertThat(warned("still has")).containsExactlyInAnyOrder("the text appraisal", "the text biography");
+
+            assertThat(link.removeUnlinked(1, "appraisal", "neverAdded")).contains("employee-1");
+            assertThat(download("employee-1")).doesNotContain("Unpunctual").contains("Engineer");
+            assertThat(link.removeUnlinked(2)).isEmpty();
+            assertThatIllegalArgumentException().isThrownBy(() -> link.removeUnlinked(1, "form"))
                     .withMessage("'form' is a part, but no text");
-            result(backend.lock("employee-2"));
-            assertThatThrownBy(() -> link.removeUnlinked(2)).isInstanceOf(ServiceException.class)
-                    .hasMessageContaining("locked");
-            result(backend.unlock("employee-2"));
-            result(backend.eraseHistory("employee-2"));
-            assertThat(download("employee-2")).contains(SECRETS);
-            result(backend.eraseHistory("employee-1"));
-            assertThat(download("employee-1")).doesNotContain(SECRETS).contains("Engineer");
+        });
+    }
+
+    @Test
+    void oneCallErasesAllDocumentsAlsoOfDeletedRowsAndNamesTheLockedOnes() {
+        deploy(first(), (link, backend) -> {
+            insert(link, 3);
+            try (var other = result(backend.open("employer"))) {
+                result(backend.saveVersion("employer", "Kept"));
+                save(other, map -> map.set("name", JsonValue.of("Mill")));
+            }
+        });
+        installation.sql.update("delete from absence where id = 3");
+        installation.sql.update("delete from employee where id = 3");
+
+        deploy(second(), (link, backend) -> {
+            result(backend.lock("employee-1"));
+            assertThatThrownBy(link::eraseHistory).isInstanceOf(ServiceException.class)
+                    .hasMessageContainingAll("1 of 3 documents", "employee-1", "locked");
+            for (String id : List.of("employee-2", "employee-3")) {
+                assertThat(download(id)).contains("Kim").doesNotContain(SECRETS);
+                assertThatThrownBy(() -> result(backend.openAt(id, 0, SECOND))).hasMessageContaining("deleted");
+            }
+            result(backend.unlock("employee-1"));
+            assertThat(link.eraseHistory()).isEqualTo(3);
+            assertThat(download("employee-1")).doesNotContain(SECRETS);
+            assertThat(result(backend.eraseHistory("employer")).deletedVersions()).hasSize(1);
         });
     }
 

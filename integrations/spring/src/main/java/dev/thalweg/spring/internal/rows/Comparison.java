@@ -55,12 +55,12 @@ final class Comparison {
         return new Refresher.Current(shown, form.texts().uneditable(shown, rows));
     }
 
-    /* Returns the rows that the stored document shows, or null unless it has all parts, the record's schema and its marks. */
+    /* Returns the rows that the stored document shows, or null unless it has all parts and the record's schema, and is settled. */
     private @Nullable Row read(DocumentKey document) {
         try {
             Replica replica = replicas.read(document);
             if (replica == null || replica.unreadable(null) != null || !tree.isComplete(replica.container())
-                    || !tree.marks.isCurrent(replica.container(), true)) {
+                    || !refresher.isSettled(replica.container())) {
                 return null;
             }
             refresher.warnOfUnlinked(document, replica.container());

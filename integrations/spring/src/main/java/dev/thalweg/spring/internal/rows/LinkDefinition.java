@@ -54,6 +54,9 @@ public final class LinkDefinition {
         /** Removes the fields that the record lacks, and empties some texts. Returns whether the document exists. */
         boolean removeUnlinked(@Nullable String tenantId, String documentId, List<String> texts);
 
+        /** Does the same for all documents, and erases their history. Returns their number. */
+        int eraseHistory(@Nullable String tenantId, List<String> texts);
+
         /** Deletes a document. */
         void delete(@Nullable String tenantId, String documentId);
     }

@@ -99,9 +99,16 @@ final class LinkedTree {
         return in(container).tree().schema().equals(schema);
     }
 
-    /** Gives a document the record's schema, and removes the values that have no component. An update must follow. */
-    void rebuild(Container container, Row stored) {
-        TreeRebuild.apply(in(container).tree(), schema, type.content(record(stored)));
+    /** Gives a document the record's schema, and removes the values that have no component. With rows, an update must follow. */
+    void rebuild(Container container, @Nullable Row stored) {
+        TreeRebuild.apply(in(container).tree(), schema,
+                type.content(stored == null ? in(container).root().value() : record(stored)));
+    }
+
+    /** Returns a text that differs between two releases if one of them has a field or a part that the other lacks. */
+    String fingerprint() {
+        return schema.toJson().toJson() + parts.stream().map(Declarations.Part::key).sorted().toList()
+                + texts.scope.scope();
     }
 
     /** Returns whether a document has all parts of the type, and a tree that needs neither a rebuild nor an upgrade. */

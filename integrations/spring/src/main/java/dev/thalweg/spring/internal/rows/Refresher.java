@@ -15,6 +15,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.session.internal.SummaryResult;
 import dev.thalweg.server.session.internal.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -34,6 +35,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the documents of one link, and copies their rows into them. Its methods block. Thread-safe. */
@@ -63,16 +66,27 @@ final class Refresher {
     private static final JsonObject USER = JsonObject.builder().put("id", "thalweg#database").put("name", "Database")
             .build();
     private static final int MAX_ATTEMPTS = 3;
+    private static final int LEAVE_ATTEMPTS = 20;
+    private static final int LEAVE_MILLIS = 25;
     private static final int WAIT_SECONDS = 15;
 
     private final EmbeddedService service;
     private final LinkedTree tree;
     private final LinkedTables tables;
     private final UnlinkedValues unlinked;
+    private final BooleanSupplier alone;
+    private final Predicate<DocumentKey> owned;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-    Refresher(EmbeddedService service, LinkedTree tree, LinkedTables tables) {
+    /**
+     * @param alone tells whether no other release runs
+     * @param owned tells whether this instance has loaded a document
+     */
+    Refresher(EmbeddedService service, LinkedTree tree, LinkedTables tables, BooleanSupplier alone,
+            Predicate<DocumentKey> owned) {
         this.service = service;
+        this.alone = alone;
+        this.owned = owned;
         this.tree = tree;
         this.tables = tables;
         unlinked = new UnlinkedValues(tree, tables.root);
@@ -123,12 +137,37 @@ final class Refresher {
                     () -> mergeRepeatedly(client, form,
                             (container, rows) -> unlinked.remove(container, rows, texts)))) {
                 case Current current -> true;
-                case Missing missing -> throw new ServiceException(
-                        Failure.permanent(404, "The row of " + document + " does not exist: call deleteDocument"));
+                case Missing missing -> removeWithoutRow(client, document, texts);
                 case Skipped skipped -> throw new ServiceException(Failure.temporary(503,
                         document + " is being edited, or is open at an instance of another release: try again"));
             };
         }
+    }
+
+    private boolean removeWithoutRow(ThalwegClient client, DocumentKey document, List<String> texts) {
+        try (Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
+            if (!draft.read(container -> unlinked.describe(container).isEmpty() || tree.changes(container).isEmpty())) {
+                throw new ServiceException(Failure.permanent(409,
+                        "The row of " + document
+                                + " is gone, and the record cannot read its form: call deleteDocument"));
+            }
+            draft.edit(container -> {
+                unlinked.remove(container, null, texts);
+                unlinked.remove(container, null, unlinked.formerTexts(container));
+            });
+            waitFor(draft.mergeIfUnchanged());
+            return true;
+        }
+    }
+
+    boolean isAlone() {
+        return alone.getAsBoolean();
+    }
+
+    /** Returns whether a refresh has nothing to mark or to remove, now or when another release has stopped. */
+    boolean isSettled(Container container) {
+        return !unlinked.hasRemovable(container)
+                && (tree.marks.isCurrent(container, true) || !isAlone() && tree.marks.isCurrent(container, false));
     }
 
     /** Returns whether a document exists and is not locked. */
@@ -170,18 +209,46 @@ final class Refresher {
         }
     }
 
-    /** Logs what a refresh would, for a document that needs none. */
+    /** Warns of the texts that no refresh removes. */
     void warnOfUnlinked(DocumentKey document, Container container) {
-        warnOfUnlinked(document, unlinked.describe(container));
+        List<String> removable = unlinked.formerTexts(container);
+        for (String text : unlinked.texts(container)) {
+            if (!removable.contains(text) && isFirst("stays: " + text)) {
+                LOG.log(Level.WARNING, document + " still has the text " + text
+                        + ", which this release does not declare,"
+                        + " and of which no column may have a copy. Everyone who opens such a document gets it. If it is"
+                        + " secret, pass its name to RowLink.eraseHistory");
+            }
+        }
     }
 
-    private void warnOfUnlinked(DocumentKey document, List<String> values) {
+    /* After a roll-back, this also concerns values that have been erased before. */
+    private void removed(DocumentKey document, List<String> values) {
         for (String value : values) {
-            if (isFirst(value)) {
-                LOG.log(Level.WARNING, document + " still has " + value + ", which this release does not link. Everyone"
-                        + " who opens such a document gets its last value. If that is secret, call"
-                        + " RowLink.removeUnlinked when no instance of another release is running");
+            if (isFirst("removed: " + value)) {
+                LOG.log(Level.WARNING, document + " no longer has " + value + ", which this release does not link. The"
+                        + " history of such a document still has it. If it is secret, call RowLink.eraseHistory");
             }
+        }
+        if (!values.isEmpty() && owned.test(document)) {
+            summarize(document);
+        }
+    }
+
+    /*
+     * Pages download the latest summary, which has removed values until all writers have seen the removal. So this waits
+     * for the refresh's own client to leave. While users are editing, and at another owner, the next usual summary does it.
+     */
+    private void summarize(DocumentKey document) {
+        try {
+            for (int attempt = 0; attempt < LEAVE_ATTEMPTS && !waitFor(service.server().run(document,
+                    open -> !open.hasWriters() && open.summarize() instanceof SummaryResult.Written)); attempt++) {
+                Thread.sleep(LEAVE_MILLIS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "The summary of " + document + " is written later", e);
         }
     }
 
@@ -236,12 +303,21 @@ final class Refresher {
             }
             Set<String> uneditable = new HashSet<>();
             List<String> changes = new ArrayList<>();
+            List<String> removed = new ArrayList<>();
+            boolean isAlone = isAlone();
             draft.edit(container -> {
+                removed.addAll(unlinked.describe(container));
                 removal.accept(container, rows);
+                if (isAlone && !removed.isEmpty()) {
+                    changes.addAll(tree.changes(container));
+                    unlinked.remove(container, rows, unlinked.formerTexts(container));
+                }
                 DerivedValues.update(tree, container, rows, form.normalized());
                 changes.addAll(tree.update(container, rows));
                 uneditable.addAll(tree.texts.update(container, rows, form.texts()));
-                tree.marks.update(container, true);
+                tree.marks.update(container, isAlone);
+                removed.removeAll(unlinked.describe(container));
+                warnOfUnlinked(document, container);
             });
             if (draft.isDirty()) {
                 // A tenant with a full quota must not occupy the threads that all share.
@@ -255,7 +331,7 @@ final class Refresher {
                 waitFor(draft.mergeIfUnchanged());
             }
             log(Level.INFO, document, changes, "gets a new form from its row");
-            warnOfUnlinked(document, draft.read(unlinked::describe));
+            removed(document, removed);
             return new Current(rows, uneditable);
         }
     }
@@ -293,7 +369,7 @@ final class Refresher {
         }
     }
 
-    private static ServiceException unavailable(Exception cause) {
+    static ServiceException unavailable(Exception cause) {
         ServiceException exception = new ServiceException(Failure.temporary(503, Reasons.documentUnavailable()));
         exception.initCause(cause);
         return exception;

@@ -15,6 +15,7 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.SetupException;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,8 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -31,6 +34,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.DigestUtils;
 
 /** Connects the application's {@link RowLink} beans to its service. Without such beans, it does nothing. */
 public final class RowLinks implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
@@ -43,6 +47,8 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
     private final LinkThreads threads;
     private final int phase;
     private volatile boolean attached;
+    /* Whether no other release runs. */
+    private volatile BooleanSupplier alone = () -> false;
     private volatile List<RunningLink> links = List.of();
     private volatile @Nullable Future<?> polling;
 
@@ -119,13 +125,16 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         definitions.forEach((name, link) -> {
             try {
                 check(name, link, service);
-                started.add(new RunningLink(link, context, service, hasTenants(service), open, threads));
+                started.add(new RunningLink(link, context, service, hasTenants(service), open, threads,
+                        () -> alone.getAsBoolean()));
             } catch (IllegalArgumentException | IllegalStateException e) {
                 throw new SetupException("The RowLink '" + name + "' cannot start: " + e.getMessage() + ".",
                         "Correct the bean, its record or its tables.", e);
             }
             link.started(started.getLast());
         });
+        alone = service.announceLinks(DigestUtils.md5DigestAsHex(started.stream().map(RunningLink::fingerprint).sorted()
+                .collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8)));
         links = List.copyOf(started);
         links.stream().flatMap(link -> link.tables.warnings().stream()).distinct()
                 .forEach(warning -> LOG.log(Level.WARNING, warning));

@@ -5,10 +5,12 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.ManagedStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -25,26 +27,34 @@ final class RunningLink implements LinkDefinition.Running {
     private final Refresher refresher;
     private final LinkedTexts texts;
     private final LinkedTree tree;
+    private final boolean encodesKeys;
+    private final LinkErasure erasure;
     private final LinkThreads threads;
     private final @Nullable String onlyTenant;
     private final Set<DocumentKey> requested = ConcurrentHashMap.newKeySet();
 
     RunningLink(LinkDefinition link, ApplicationContext context, EmbeddedService service, boolean hasTenants,
-            Map<DocumentKey, OpenForm> open, LinkThreads threads) {
+            Map<DocumentKey, OpenForm> open, LinkThreads threads, BooleanSupplier alone) {
         this.threads = threads;
         prefix = link.prefix;
+        encodesKeys = link.encodesKeys;
         onlyTenant = hasTenants ? null : service.tenant();
         long millis = TimeLimit.within(service.server().replicas().limits().get(Limit.CHECK_TIME)).millis();
         tables = new LinkedTables(link, context, threads, millis);
         tree = new LinkedTree(link, tables.root);
         texts = tree.texts;
-        refresher = new Refresher(service, tree, tables);
+        refresher = new Refresher(service, tree, tables, alone, open::containsKey);
         comparison = new Comparison(service.server().replicas(), tree, tables, refresher);
         polls = new Polls(prefix, open, tables, refresher, comparison, problems, threads);
+        erasure = new LinkErasure((ManagedStore) service.server().replicas().store(), refresher, polls);
         writer = new EditWriter(tree, tables, polls);
         if (link.tenantScope == null) {
             tables.setUp(service.tenant());
         }
+    }
+
+    String fingerprint() {
+        return prefix + " " + tree.fingerprint();
     }
 
     private DocumentKey document(@Nullable String tenantId, String documentId) {
@@ -92,7 +102,8 @@ final class RunningLink implements LinkDefinition.Running {
             if (tables.hasKey(document) && !tables.load(List.of(document)).isEmpty()) {
                 throw new IllegalArgumentException("Keys of any characters need RowLink.encodeKeys and documentId",
                         new Rejected(null, Rejected.UNREADABLE,
-                                "This record cannot be shared as '" + document.documentId() + "': " + e.getMessage()));
+                                "This record cannot be shared as '" + document.documentId() + "': " + e.getMessage()
+                                        + (encodesKeys ? "" : ". Its link needs the option encodeKeys")));
             }
         }
     }
@@ -141,6 +152,11 @@ final class RunningLink implements LinkDefinition.Running {
     @Override
     public boolean removeUnlinked(@Nullable String tenantId, String documentId, List<String> names) {
         return refresher.removeUnlinked(polls.form(document(tenantId, documentId)), names);
+    }
+
+    @Override
+    public int eraseHistory(@Nullable String tenantId, List<String> names) {
+        return erasure.run(document(tenantId, prefix), names);
     }
 
     @Override

@@ -2,15 +2,20 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.string.Segment;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** The fields and texts that another release has left in a document. Refreshes keep them, because it may still run. */
+/** The fields and texts that another release has left in a document. Refreshes keep them only while it may run. */
 final class UnlinkedValues {
     private final LinkedTree tree;
     private final Table table;
@@ -24,12 +29,33 @@ final class UnlinkedValues {
     List<String> describe(Container container) {
         List<String> found = new ArrayList<>();
         fields(container).forEach(field -> found.add("the field " + field));
-        container.initialObjects().forEach((name, part) -> {
-            if (part instanceof SharedString text && text.getLength() > 0 && !tree.texts.isDeclared(name)) {
-                found.add("the text " + name);
-            }
-        });
+        texts(container).forEach(text -> found.add("the text " + text));
         return found;
+    }
+
+    /** Returns the names of the texts with content that the type does not declare. */
+    List<String> texts(Container container) {
+        return container.initialObjects().entrySet().stream()
+                .filter(part -> part.getValue() instanceof SharedString text
+                        && text.getLength() > 0 && !tree.texts.isDeclared(part.getKey()))
+                .map(Map.Entry::getKey).toList();
+    }
+
+    /** Returns whether a refresh removes something once no other release runs. */
+    boolean hasRemovable(Container container) {
+        return !formerTexts(container).isEmpty() || !fields(container).isEmpty();
+    }
+
+    /** Returns the texts that are mere copies of a column that is no longer linked. All others may have no other copy. */
+    List<String> formerTexts(Container container) {
+        return texts(container).stream().filter(name -> LinkMarks.wasLinked(container, name)
+                && !hasSuggestions(container.object(name, SharedString.TYPE))).toList();
+    }
+
+    private static boolean hasSuggestions(SharedString text) {
+        return text.getSegments(0, text.getLength()).stream().map(Segment::properties)
+                .anyMatch(properties -> IntStream.range(0, properties.size())
+                        .anyMatch(i -> SuggestionKeys.pendingTag(properties, properties.name(i)) != null));
     }
 
     private Set<String> fields(Container container) {
@@ -57,9 +83,10 @@ final class UnlinkedValues {
     /**
      * Removes all such fields, and empties some texts.
      *
+     * @param stored null if the root has been deleted; the other fields then keep their values
      * @throws IllegalArgumentException if one of these is linked, or is another kind of part
      */
-    void remove(Container container, Row stored, List<String> texts) {
+    void remove(Container container, @Nullable Row stored, List<String> texts) {
         List<SharedString> strings = new ArrayList<>();
         for (String name : texts) {
             SharedObject<?, ?> part = container.initialObjects().get(name);

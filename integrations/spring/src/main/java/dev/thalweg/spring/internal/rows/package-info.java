@@ -26,7 +26,7 @@
  * <p><b>Another release</b> may have written a document. At each refresh, {@code LinkedTree.update} upgrades the schema
  * of its tree, or rebuilds the tree if no upgrade is enough. {@code EditWriter} defers edits until then. It rejects those
  * for a part that only their author links, as its {@code LinkedScope} tells. {@code UnlinkedValues} are what the other
- * release has left.
+ * release has left; refreshes remove them once it has stopped, and {@code LinkErasure} also erases their history.
  */
 @NullMarked
 package dev.thalweg.spring.internal.rows;

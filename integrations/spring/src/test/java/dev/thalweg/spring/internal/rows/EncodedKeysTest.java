@@ -130,7 +130,8 @@ class EncodedKeysTest {
         insert("1/2");
         insert(umlauts);
         assertThat(refusal(plain, "1/2")).isEqualTo(Failure.permanent(403, "This record cannot be shared as "
-                + "'plain-1/2': id must be printable ASCII without spaces and any of /\\?#%"));
+                + "'plain-1/2': id must be printable ASCII without spaces and any of /\\?#%. Its link needs the option"
+                + " encodeKeys"));
         assertThat(log).contains("RowLink.encodeKeys");
         assertThat(refusal(encoded, umlauts).message()).endsWith("id of 203 characters, the limit is 200");
         assertThat(plain.prepare("no such/row")).isEmpty();
