@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * obsolete, the other entries are copied to a new file, which replaces the old one after an fsync. So the file
  * `journal.<n>` with the greatest n is the journal; others are left over from a crash.
  *
- * A deleted stream must not stay readable, so a deletion is followed by such a copy, too. If a crash or a full disk
+ * A deleted stream must not stay readable, so a deletion is followed by an `Erasure` or by such a copy. If a crash
  * prevents it, the next opening makes up for it.
  *
  * After a failed write, the content of the disk is unknown, and a repeated fsync does not help: it may succeed without
@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  * Damaged parts are copied to a file `aside.<n>.<place>` and reported before anything is truncated.
  */
 public final class FileJournal implements BlockingJournal {
-    private static final System.Logger LOG = System.getLogger(FileJournal.class.getName());
     private static final long COMPACT_FROM = 8L << 20;
     private static final String NAME = "journal.";
     private static final int READERS = 16;
@@ -55,8 +54,7 @@ public final class FileJournal implements BlockingJournal {
     private long end;
     /* The number of bytes in the file that are not obsolete. */
     private long live;
-    /* Whether the file has entries of a deleted stream. */
-    private boolean hasDeleted;
+    private final Erasure deleted = new Erasure();
     private volatile @Nullable IOException broken;
 
     /** Receives reports about damaged data. */
@@ -83,8 +81,8 @@ public final class FileJournal implements BlockingJournal {
                 StandardOpenOption.WRITE);
         syncFolder();
         recover();
-        if (hasDeleted) {
-            erase();
+        if (!deleted.isEmpty()) {
+            erase(true);
         }
     }
 
@@ -198,6 +196,7 @@ public final class FileJournal implements BlockingJournal {
                         stream.add(place, size);
                     } else {
                         stream.lose(frame.version());
+                        stream.addObsolete(place);
                     }
                     live += size;
                 } else {
@@ -209,16 +208,20 @@ public final class FileJournal implements BlockingJournal {
                 StreamIndex stream = of(frame.stream());
                 stream.lose(frame.version());
                 live -= stream.drop(frame.version());
+                stream.addObsolete(place);
             }
             case SAVE -> snapshot(of(frame.stream()), frame.version(), place, size);
             case DELETE -> {
-                forget(frame.stream());
-                hasDeleted = true;
+                if (Erasure.isNamed(frame)) {
+                    forget(frame.stream());
+                    deleted.addDeletion(place);
+                }
             }
             case START -> {
                 forget(frame.stream());
                 StreamIndex stream = new StreamIndex(frame.version());
                 stream.startSize = size;
+                stream.addObsolete(place);
                 live += size;
                 streams.put(frame.stream(), stream);
             }
@@ -231,6 +234,7 @@ public final class FileJournal implements BlockingJournal {
 
     private void snapshot(StreamIndex stream, int version, long place, int size) {
         live += size - stream.snapshotSize;
+        stream.addObsolete(stream.snapshot);
         stream.snapshot = place;
         stream.snapshotVersion = version;
         stream.snapshotSize = size;
@@ -240,6 +244,8 @@ public final class FileJournal implements BlockingJournal {
         StreamIndex stream = streams.remove(name);
         if (stream != null) {
             live -= stream.drop(stream.version()) + stream.snapshotSize + stream.startSize;
+            stream.addObsolete(stream.snapshot);
+            deleted.add(stream);
         }
     }
 
@@ -256,8 +262,8 @@ public final class FileJournal implements BlockingJournal {
                 channel.force(false);
             }
             end = file.place();
-            if (hasDeleted) {
-                erase();
+            if (!deleted.isEmpty()) {
+                erase(live < end / 2);
             } else if (end >= compactFrom && live < end / 2) {
                 compact();
             }
@@ -317,7 +323,8 @@ public final class FileJournal implements BlockingJournal {
                     return refused(known, version);
                 }
                 if (known != null && truncate.upTo() > known.truncated()) {
-                    file.append(new Frame(Kind.TRUNCATE, name, truncate.upTo(), 0, 0).with(new byte[0]));
+                    known.addObsolete(
+                            file.append(new Frame(Kind.TRUNCATE, name, truncate.upTo(), 0, 0).with(new byte[0])));
                     live -= known.drop(truncate.upTo());
                 }
             }
@@ -330,9 +337,9 @@ public final class FileJournal implements BlockingJournal {
             }
             case JournalWrite.Delete delete -> {
                 if (known != null) {
-                    file.append(new Frame(Kind.DELETE, name, 0, 0, 0).with(new byte[0]));
+                    deleted.addDeletion(file.append(new Frame(Kind.DELETE, name, 0, 1, 0).with(new byte[0])));
+                    file.append(new Frame(Kind.DELETE, Erasure.alias(name), 0, 0, 0).with(new byte[0]));
                     forget(name);
-                    hasDeleted = true;
                 }
             }
         }
@@ -343,14 +350,13 @@ public final class FileJournal implements BlockingJournal {
         return Written.refused(stream == null ? StreamExtent.EMPTY : stream.extent(), version);
     }
 
-    /* Removes the entries of deleted streams. The journal stays usable if there is no space for that. */
-    private void erase() throws IOException {
-        hasDeleted = false;
-        if (folder.toFile().getUsableSpace() > live) {
+    /* Makes the deleted streams unreadable, with a copy of the file if that is wanted and there is space for it. */
+    private void erase(boolean copy) throws IOException {
+        boolean room = folder.toFile().getUsableSpace() > live;
+        boolean erased = !(copy && room) && deleted.run(channel);
+        deleted.clear();
+        if (!erased && room) {
             compact();
-        } else {
-            LOG.log(System.Logger.Level.WARNING, "Deleted data remains in {0} until it is opened with {1} bytes of free"
-                    + " disk space", file(), live);
         }
     }
 
@@ -368,7 +374,7 @@ public final class FileJournal implements BlockingJournal {
             StreamIndex old = entry.getValue();
             StreamIndex stream = new StreamIndex(old.truncated());
             Frame start = new Frame(Kind.START, name, old.truncated(), 0, 0);
-            file.append(start.with(new byte[0]));
+            stream.addObsolete(file.append(start.with(new byte[0])));
             stream.startSize = start.size();
             needed += start.size();
             for (int version = old.truncated() + 1; version <= old.version(); version++) {
@@ -376,7 +382,7 @@ public final class FileJournal implements BlockingJournal {
                 long place = old.place(version) == StreamIndex.LOST ? StreamIndex.LOST
                         : move(Kind.APPEND, name, version, old.place(version), size, file);
                 if (place == StreamIndex.LOST) {
-                    file.append(new Frame(Kind.LOST, name, version, 0, 0).with(new byte[0]));
+                    stream.addObsolete(file.append(new Frame(Kind.LOST, name, version, 0, 0).with(new byte[0])));
                     stream.lose(version);
                 } else {
                     stream.add(place, size);
@@ -437,7 +443,7 @@ public final class FileJournal implements BlockingJournal {
         return READERS;
     }
 
-    /* Reads again if compaction has replaced the file in the meantime. */
+    /* Reads again if compaction has replaced the file in the meantime, or a deletion may have overwritten entries. */
     private <T extends @Nullable Object> T reading(String name, T absent, Reading<T> reading) throws IOException {
         while (true) {
             requireWhole();
@@ -446,7 +452,15 @@ public final class FileJournal implements BlockingJournal {
                 place = new Place(channel, streams.get(name));
             }
             try {
-                return place.stream == null ? absent : reading.read(place.channel, place.stream);
+                if (place.stream == null) {
+                    return absent;
+                }
+                T result = reading.read(place.channel, place.stream);
+                synchronized (this) {
+                    if (streams.get(name) == place.stream) {
+                        return result;
+                    }
+                }
             } catch (ClosedChannelException e) {
                 synchronized (this) {
                     if (place.channel == channel) {

@@ -7,7 +7,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Scans a journal file when it is opened, and finds its entries and damaged parts. */
 /*
@@ -30,10 +34,16 @@ final class Recovery {
 
     private record Entry(Frame frame, long place) {}
 
+    private record DamagedBody(Entry entry, String reason) {}
+
     private final FileScanner scanner;
     private final Found found;
     /* The entries of the write that is being read. */
     private final List<Entry> write = new ArrayList<>();
+    /* Reported last, because a deletion overwrites bodies, and a crash or a backup can find one half overwritten. */
+    private final List<DamagedBody> damagedBodies = new ArrayList<>();
+    private final Set<String> names = new HashSet<>();
+    private final Map<String, String> namesByAlias = new HashMap<>();
 
     Recovery(FileScanner scanner, Found found) {
         this.scanner = scanner;
@@ -65,13 +75,25 @@ final class Recovery {
                 // Part of that write is damaged. It was completed, because another write follows.
                 count();
             }
-            write.add(new Entry(frame, place));
+            write.add(new Entry(named(frame), place));
             if (frame.following() == 0) {
                 count();
             }
             place += frame.size();
         }
+        for (DamagedBody body : damagedBodies) {
+            found.damage(body.entry.place, body.entry.place + body.entry.frame.size(), body.reason);
+        }
         return write.isEmpty() ? place : write.get(0).place;
+    }
+
+    /* Replaces the alias in a deletion by the name, if the file still has entries with that name. */
+    private Frame named(Frame frame) {
+        if (Erasure.isNamed(frame) && names.add(frame.stream())) {
+            namesByAlias.put(Erasure.alias(frame.stream()), frame.stream());
+        }
+        String name = namesByAlias.get(frame.stream());
+        return name == null ? frame : new Frame(frame.kind(), name, 0, frame.following(), frame.length());
     }
 
     private void count() throws IOException {
@@ -79,7 +101,9 @@ final class Recovery {
             boolean body = entry.frame.kind() == Kind.APPEND || entry.frame.kind() == Kind.SAVE;
             if (body && entry(entry.frame,
                     scanner.bytes(entry.place, entry.frame.size())) instanceof JournalEntry.Damaged damaged) {
-                found.damage(entry.place, entry.place + entry.frame.size(), damaged.reason());
+                damagedBodies.add(new DamagedBody(entry, damaged.reason()));
+            } else if (entry.frame.kind() == Kind.DELETE) {
+                damagedBodies.removeIf(earlier -> earlier.entry.frame.stream().equals(entry.frame.stream()));
             }
             found.entry(entry.frame, entry.place);
         }

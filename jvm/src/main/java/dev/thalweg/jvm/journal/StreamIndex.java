@@ -1,6 +1,7 @@
 package dev.thalweg.jvm.journal;
 
 import dev.thalweg.replication.StreamExtent;
+import java.util.Arrays;
 
 /** The offsets of a stream's entries in the file. */
 final class StreamIndex {
@@ -19,6 +20,9 @@ final class StreamIndex {
     private int[] sizes = new int[4];
     private int first;
     private int count;
+    /* The offsets of the other entries: truncated records, replaced snapshots, and those without a body. */
+    private long[] obsolete = {};
+    private int obsoleteCount;
 
     StreamIndex(int truncated) {
         this.truncated = truncated;
@@ -82,7 +86,23 @@ final class StreamIndex {
         long bytes = 0;
         for (; truncated < upTo; truncated++, first++, count--) {
             bytes += sizes[first];
+            addObsolete(places[first]);
         }
         return bytes;
+    }
+
+    /** Remembers the offset of an entry that is never read again, unless it is {@link #LOST}. */
+    void addObsolete(long place) {
+        if (place != LOST) {
+            if (obsoleteCount == obsolete.length) {
+                obsolete = Arrays.copyOf(obsolete, 2 * obsoleteCount + 2);
+            }
+            obsolete[obsoleteCount++] = place;
+        }
+    }
+
+    /** Returns the offsets of the entries that are never read again. */
+    long[] obsolete() {
+        return Arrays.copyOf(obsolete, obsoleteCount);
     }
 }

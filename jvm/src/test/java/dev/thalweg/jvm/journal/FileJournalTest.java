@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
@@ -90,6 +91,45 @@ class FileJournalTest {
             journal.write(List.of(new JournalWrite.Delete("a"), append("a", "new")));
             assertThat(allFiles()).doesNotContain("secret");
             assertThat(contents(journal)).isEqualTo("a 0..1 1:new\nb 0..1 1:kept\n");
+        }
+    }
+
+    @Test
+    void aDeletionAmongManyStreamsChangesOnlyItsOwnEntriesAlsoForABackupThatIsCopying() throws IOException {
+        Path file = folder.resolve("journal.1");
+        String name = "secret näme";
+        try (FileJournal journal = open(folder)) {
+            assertThat(journal.start(new StreamStart(name, 1, Utf8.encode("secret 0")))).isTrue();
+            journal.write(List.of(append(name, "secret 1", "secret 2"), new JournalWrite.Truncate(name, 2),
+                    new JournalWrite.Save(name, 2, Utf8.encode("secret 3"))));
+            for (int i = 0; i < 30; i++) {
+                journal.write(List.of(append("other " + i, "kept")));
+            }
+        }
+        String before = allFiles();
+        String kept;
+        try (FileJournal journal = open(folder)) {
+            journal.write(List.of(append(name, "secret 4"), new JournalWrite.Truncate(name, 3),
+                    new JournalWrite.Save(name, 4, Utf8.encode("secret 5")), new JournalWrite.Delete(name)));
+            assertThat(file).as("the file was not copied").exists();
+            assertThat(allFiles()).doesNotContain("secret").contains(before.substring(before.indexOf("other 0")));
+            journal.write(List.of(append(name, "new")));
+            kept = contents(journal);
+            assertThat(kept).startsWith("other 0 0..1 1:kept\n").endsWith(name + " 0..1 1:new\n");
+        }
+        try (FileJournal journal = open(folder)) {
+            assertThat(contents(journal)).isEqualTo(kept);
+            assertThat(reports).isEmpty();
+        }
+
+        // The backup has read the file up to the middle of a record when the deletion begins.
+        byte[] copied = Files.readAllBytes(file);
+        System.arraycopy(before.getBytes(StandardCharsets.ISO_8859_1), 0, copied, 0, before.indexOf("secret 2") + 3);
+        Path backup = Files.createDirectory(folder.resolve("backup"));
+        Files.write(backup.resolve("journal.1"), copied);
+        try (FileJournal journal = open(backup)) {
+            assertThat(contents(journal)).isEqualTo(kept);
+            assertThat(reports).isEmpty();
         }
     }
 
