@@ -68,7 +68,7 @@ final class ClientSocket {
     /** Handles a packet of Engine.IO. */
     void received(String frame) {
         if (!closed) {
-            follow(session.received(frame, DocumentClient.now()));
+            context.parse(peer, frame, () -> follow(session.received(frame, DocumentClient.now())));
         }
     }
 

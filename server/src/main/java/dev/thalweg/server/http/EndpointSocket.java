@@ -67,6 +67,11 @@ public final class EndpointSocket {
         return context.limits().getInt(Limit.MAX_FRAME);
     }
 
+    /** Handles a message in JSON if there is memory for its values, and otherwise closes the connection. */
+    public void parse(String message, Runnable handler) {
+        context.parse(peer, message, handler);
+    }
+
     /** Sends a frame as it is. */
     public void send(Frame frame) {
         peer.send(frame);

@@ -186,9 +186,12 @@ final class HttpFront {
     }
 
     private void pass(Exchange exchange, RestRequest head, HttpEndpoints.Mounted route) {
-        BodyReader.Done done = (tenant, body) -> endpointThreads.execute(() -> attempt(exchange,
-                () -> await(exchange, route.endpoint().respond(route.request(exchange, head, body.toString())),
-                        answer -> exchange.respond(answer.status(), answer.headers(), answer.body()))));
+        BodyReader.Done done = (tenant, body) -> endpointThreads.execute(() -> attempt(exchange, () -> {
+            String text = body.toString();
+            exchange.reserveValues(text);
+            await(exchange, route.endpoint().respond(route.request(exchange, head, text)),
+                    answer -> exchange.respond(answer.status(), answer.headers(), answer.body()));
+        }));
         if (BodyReader.hasBody(exchange.request())) {
             new BodyReader(budgets, exchange, head, null, done).start();
         } else {
@@ -205,14 +208,15 @@ final class HttpFront {
     private void work(Exchange exchange, RestRequest head, @Nullable Endpoint endpoint, String tenant, Buffer body) {
         if (endpoint != null) {
             endpointThreads.execute(() -> attempt(exchange,
-                    () -> answer(exchange, endpoint, head.withBody(body.toString()))));
+                    () -> answer(exchange, endpoint, withValues(exchange, head.withBody(body.toString())))));
         } else {
             double wait = tenant.equals(ANONYMOUS) || head.method().equals("GET") ? 0 : budgets.rates().take(tenant, 1);
             if (wait > 0) {
                 exchange.respond(RestResponse.busy(429, budgets.rates().reason(tenant), (int) Math.ceil(wait)));
                 return;
             }
-            Runnable task = () -> attempt(exchange, () -> answer(exchange, head.withBody(body), tenant, 0));
+            Runnable task = () -> attempt(exchange,
+                    () -> answer(exchange, withValues(exchange, head.withBody(body)), tenant, 0));
             Executor own = tenant.equals(ANONYMOUS) ? null : routes.threads(head, tenant);
             if (own != null) {
                 own.execute(task);
@@ -220,6 +224,12 @@ final class HttpFront {
                 workers.execute(tenant, task);
             }
         }
+    }
+
+    /* Returns a request when there is memory for the values in its body. */
+    private static RestRequest withValues(Exchange exchange, RestRequest request) throws Refusal {
+        exchange.reserveValues(request.body());
+        return request;
     }
 
     @FunctionalInterface

@@ -48,7 +48,7 @@ final class PhoenixSocket implements SocketEndpoint.Handler {
     @Override
     public void received(String text) {
         if (serializer == Serializer.JSON) {
-            attempt(() -> handle(PhoenixMessage.read(text, limits)));
+            attempt(() -> parse(PhoenixMessage.read(text, limits)));
         } else {
             socket.close(POLICY_VIOLATION, "Version 3.0.0 uses binary messages");
         }
@@ -57,7 +57,7 @@ final class PhoenixSocket implements SocketEndpoint.Handler {
     @Override
     public void received(byte[] bytes) {
         if (serializer == Serializer.MESSAGE_PACK) {
-            attempt(() -> handle(Serializer.unpack(bytes)));
+            attempt(() -> parse(Serializer.unpack(bytes)));
         } else {
             socket.close(POLICY_VIOLATION, "Version 2.0.0 uses text messages");
         }
@@ -77,6 +77,10 @@ final class PhoenixSocket implements SocketEndpoint.Handler {
         } catch (ProtocolException e) {
             socket.close(POLICY_VIOLATION, "Invalid message: " + e.getMessage());
         }
+    }
+
+    private void parse(PhoenixMessage message) {
+        socket.parse(message.payload().text(), () -> attempt(() -> handle(message)));
     }
 
     private void handle(PhoenixMessage message) throws ProtocolException {

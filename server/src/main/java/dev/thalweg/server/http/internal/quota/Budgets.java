@@ -14,6 +14,7 @@ public final class Budgets {
     private final Quota memory;
     private final Quota bucketMemory;
     private final Quota anonymousMemory;
+    private final Quota messageMemory;
 
     /** @param several whether there are several tenants, each of which gets only a part */
     public Budgets(ResourceLimits limits, TenantLimits quotas, boolean several) {
@@ -27,6 +28,8 @@ public final class Budgets {
         bucketMemory = quota(Math.max(1, limits.get(Limit.REQUEST_MEMORY) / 2));
         long anonymous = limits.get(Limit.ANONYMOUS_MEMORY);
         anonymousMemory = new Quota(anonymous, anonymous);
+        long messages = limits.get(Limit.REQUEST_MEMORY) / 2;
+        messageMemory = new Quota(messages, messages);
     }
 
     private Quota quota(long total) {
@@ -70,5 +73,10 @@ public final class Budgets {
     /** Returns the quota of bytes for requests without a token. */
     public Quota anonymousMemory() {
         return anonymousMemory;
+    }
+
+    /** Returns the quota of bytes for the values in the messages of sockets, while these are being handled. */
+    public Quota messageMemory() {
+        return messageMemory;
     }
 }

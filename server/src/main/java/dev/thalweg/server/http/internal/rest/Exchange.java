@@ -5,6 +5,7 @@ import dev.thalweg.platform.internal.BinaryHttp;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.http.internal.connection.Connection;
 import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.quota.JsonMemory;
 import dev.thalweg.server.http.internal.quota.Quota;
 import dev.thalweg.server.session.TenantExecutor;
 import io.vertx.core.buffer.Buffer;
@@ -33,6 +34,8 @@ public final class Exchange {
     /* Smaller responses are sent regardless of the amount that is waiting. */
     private static final int SMALL = 64 * 1024;
     private static final int RETRY_SECONDS = 5;
+    /* The memory per byte of a body besides its values: the bytes, their text, and the characters of its strings. */
+    private static final int TEXT_FACTOR = 3;
     /* Vert.x compresses on the event loop, which larger bodies would keep from other connections for too long. */
     private static final int MAX_COMPRESSED_ON_LOOP = 1024 * 1024;
     /* Bytes are sent in such parts, because Netty copies all that it is given to memory outside the heap. */
@@ -129,6 +132,28 @@ public final class Exchange {
             hold(() -> memory.release(name, bytes));
         }
         return taken;
+    }
+
+    /**
+     * Reserves the memory for parsing a body, as far as that for reading it does not suffice. It does not wait, because
+     * the body would occupy memory meanwhile.
+     *
+     * @throws Refusal with status 413 if there can never be enough, and 503 if there is not enough now
+     */
+    public void reserveValues(String body) throws Refusal {
+        long values = JsonMemory.of(body);
+        long needed = values + (long) TEXT_FACTOR * body.length();
+        long more = needed - held.get();
+        if (values <= SMALL || more <= 0 || take(more)) {
+            return;
+        }
+        String owner = tenant;
+        long limit = owner == null ? budgets.anonymousMemory().perTenant() : budgets.memory().of(owner);
+        throw needed > limit
+                ? new Refusal(413, "The body has too many values: they need about " + needed
+                        + " bytes of memory, the limit is " + limit)
+                : new Refusal(503, "Too many large requests at the same time; try again in " + RETRY_SECONDS + " s",
+                        RETRY_SECONDS);
     }
 
     /** Makes the next reservation count as memory of a request that waits for the bucket of attachments. */

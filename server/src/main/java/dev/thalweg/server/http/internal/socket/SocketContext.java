@@ -7,6 +7,8 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.auth.TokenCheck;
 import dev.thalweg.server.auth.internal.OpenConnections;
 import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.quota.JsonMemory;
+import dev.thalweg.server.http.internal.quota.Quota;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.session.DocumentHost;
 import java.util.Set;
@@ -26,6 +28,30 @@ import java.util.function.LongSupplier;
 public record SocketContext(ResourceLimits limits, Budgets budgets, TokenCheck tokens, DocumentHost documents,
         DocumentStorage stored, Executor threads, LongSupplier clock, FatalErrors fatal, AtomicInteger open,
         Set<SyncSocket> listeners, OpenConnections connections) {
+    private static final short TOO_LONG = 1009;
+    /* Each event loop handles one message at a time, so such amounts need no accounting. */
+    private static final int UNCOUNTED_BYTES = 1024 * 1024;
+
+    /** Handles a message in JSON if there is memory for its values, and otherwise closes its connection. */
+    public void parse(ClientPeer peer, String message, Runnable handler) {
+        long bytes = JsonMemory.of(message);
+        Quota memory = budgets.messageMemory();
+        if (bytes <= UNCOUNTED_BYTES) {
+            handler.run();
+        } else if (memory.take("", bytes)) {
+            try {
+                handler.run();
+            } finally {
+                memory.release("", bytes);
+            }
+        } else if (bytes > memory.perTenant()) {
+            peer.close(TOO_LONG, "The message has too many values: they need about " + bytes
+                    + " bytes of memory, the limit is " + memory.perTenant());
+        } else {
+            peer.close(ClientPeer.TRY_AGAIN_LATER, "Too many large messages at the same time");
+        }
+    }
+
     /** Runs a task on a thread that may block, and logs an unexpected exception. */
     public void block(Runnable task) {
         threads.execute(() -> {

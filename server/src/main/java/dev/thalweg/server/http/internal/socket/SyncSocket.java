@@ -116,9 +116,12 @@ public final class SyncSocket {
     }
 
     private void received(String text) {
-        if (!admit()) {
-            return;
+        if (admit()) {
+            context.parse(peer, text, () -> handle(text));
         }
+    }
+
+    private void handle(String text) {
         if (!joining) {
             join(text);
         } else if (binary && text.equals(HubConnection.PING)) {

@@ -1,0 +1,51 @@
+package dev.thalweg.server.http.internal.quota;
+
+/**
+ * Estimates the heap that the values of a JSON text take when it is parsed, without parsing it. Many small values take
+ * up to thirty times the length of their text.
+ */
+public final class JsonMemory {
+    /* The bytes of the Java objects, without the characters of strings. Objects in a list share their names. */
+    private static final int CONTAINER = 56;
+    private static final int STRING = 56;
+    private static final int NAME = 32;
+    private static final int NUMBER = 24;
+    private static final int ELEMENT = 12;
+
+    private JsonMemory() {}
+
+    /** Returns the estimate in bytes. The text need not be valid. */
+    public static long of(String text) {
+        long bytes = 0;
+        boolean inNumber = false;
+        for (int at = 0; at < text.length(); at++) {
+            char c = text.charAt(at);
+            boolean digit = c >= '0' && c <= '9' || c == '-';
+            if (c == '"') {
+                at = endOfString(text, at);
+                bytes += text.startsWith(":", at + 1) ? NAME : STRING;
+            } else if (c == '{' || c == '[') {
+                bytes += CONTAINER;
+            } else if (c == ',') {
+                bytes += ELEMENT;
+            } else if (digit && !inNumber) {
+                bytes += NUMBER;
+            }
+            inNumber = digit || inNumber && c == '.';
+        }
+        return bytes;
+    }
+
+    private static int endOfString(String text, int start) {
+        for (int end = text.indexOf('"', start + 1); end >= 0; end = text.indexOf('"', end + 1)) {
+            int backslashes = 0;
+            while (text.charAt(end - 1 - backslashes) == '\\') {
+                backslashes++;
+            }
+            if (backslashes % 2 == 0) {
+                return end;
+            }
+        }
+        return text.length();
+    }
+}
