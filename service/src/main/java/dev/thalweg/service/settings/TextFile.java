@@ -1,31 +1,37 @@
 package dev.thalweg.service.settings;
 
 import dev.thalweg.service.settings.internal.UnicodeText;
-import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Reads text files that people write, with any line endings, in UTF-8 or UTF-16. */
 public final class TextFile {
+    /* Room for the keys of many thousand tenants. */
+    private static final int MAX_BYTES = 4 * 1024 * 1024;
+
     private TextFile() {}
 
     /**
      * Returns the lines of a file.
      *
-     * @throws IllegalArgumentException if the file cannot be read or is not text
+     * @throws IllegalArgumentException if the file cannot be read, is too large, or is not text
      */
     public static List<String> lines(Path file) {
-        try (InputStream bytes = Files.newInputStream(file); BufferedReader text = UnicodeText.reader(bytes)) {
-            List<String> lines = new ArrayList<>();
-            for (String line = text.readLine(); line != null; line = text.readLine()) {
-                lines.add(line);
+        try (InputStream input = Files.newInputStream(file)) {
+            byte[] bytes = input.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) {
+                throw new IllegalArgumentException(
+                        file + " is larger than the limit of " + MAX_BYTES + " bytes for a file with settings");
             }
-            return List.copyOf(lines);
+            StringWriter text = new StringWriter();
+            UnicodeText.reader(new ByteArrayInputStream(bytes)).transferTo(text);
+            return text.toString().lines().toList();
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(file + " is not a text file in UTF-8", e);
         } catch (IOException e) {

@@ -34,4 +34,11 @@ class TextFileTest {
         assertThatThrownBy(() -> TextFile.lines(latin)).hasMessage(latin + " is not a text file in UTF-8");
         assertThatThrownBy(() -> TextFile.lines(folder.resolve("none"))).hasMessageContaining("none cannot be read");
     }
+
+    @Test
+    void refusesAFileThatIsFarTooLargeForSettings() throws Exception {
+        Path large = write("#".repeat(5_000_000), StandardCharsets.UTF_8);
+        assertThatThrownBy(() -> TextFile.lines(large))
+                .hasMessage(large + " is larger than the limit of 4194304 bytes for a file with settings");
+    }
 }

@@ -53,6 +53,11 @@ abstract class AdminCommand implements Callable<Integer> {
         } catch (StoreException | ProtocolException | IOException | SQLException e) {
             System.err.println(describe(e));
             return 1;
+        } catch (OutOfMemoryError e) {
+            // The process ends now, and what the command had read is garbage.
+            System.err.println("The data does not fit into the heap of " + (Runtime.getRuntime().maxMemory() >> 20)
+                    + " MiB. Check that it is the right file, or give Java more memory with -Xmx");
+            return 1;
         }
     }
 

@@ -44,6 +44,8 @@ public final class ExportReader {
     /* The members that are needed to create the document. */
     private static final Set<String> HEADER = Set.of("format", "version", "tenant", "id", "created", "summary",
             "sequenceNumber");
+    /* The others that are used, besides the messages and objects. */
+    private static final Set<String> OPTIONAL = Set.of("after", "namedVersions", "sha256", "lockedAt", "lockedExcept");
 
     private final JsonStream input;
     private final @Nullable DocumentKey name;
@@ -144,7 +146,11 @@ public final class ExportReader {
             String member = input.name();
             boolean array = input.next() == JsonToken.START_ARRAY;
             if (!array || !member.equals("messages") && !member.equals("objects")) {
-                members.put(member, JsonValue.parse(input.value(), LIMITS));
+                if (HEADER.contains(member) || OPTIONAL.contains(member)) {
+                    members.put(member, JsonValue.parse(input.value(), LIMITS));
+                } else {
+                    input.skip();
+                }
                 continue;
             }
             while (input.next() != JsonToken.END_ARRAY) {

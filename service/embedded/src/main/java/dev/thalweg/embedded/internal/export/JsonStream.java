@@ -66,6 +66,11 @@ final class JsonStream {
         });
     }
 
+    /** Moves to the end of the value that begins with the current token, without keeping it in memory. */
+    void skip() throws IOException, ProtocolException {
+        var unused = read(parser::skipChildren);
+    }
+
     /* The parser limits the depth. */
     private void append(StringBuilder json) {
         JsonToken token = parser.currentToken();
