@@ -374,6 +374,65 @@ class LateEditsTest {
     }
 
     @Test
+    void theEditsAfterACrossedMoveAreStored() {
+        bob.container.onReturnedWork(work -> {});
+        bob.container.disconnect();
+        TreeNode card = card(bob.container);
+        bobMakes(() -> Conflict.CROSSED_MOVE.his.accept(bob.container));
+        bobMakes(() -> card.set("title", TreeContent.of("his")));
+        adaSaves(Conflict.CROSSED_MOVE.hers);
+        bob.container.connect();
+        settle();
+
+        assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-move");
+        assertThat(column(ada.container, 0).get(1).value("title")).isEqualTo(HIS);
+    }
+
+    @Test
+    void workInABranchOfACrossedMoveReturnsIfBothBranchesAreRemoved() {
+        List<ReturnedWork<Container>> returned = new ArrayList<>();
+        bob.container.onReturnedWork(returned::add);
+        bob.container.disconnect();
+        bobMakes(() -> column(bob.container, 1).add(card("his")));
+        bobMakes(() -> Conflict.CROSSED_MOVE.his.accept(bob.container));
+        adaSaves(Conflict.CROSSED_MOVE.hers);
+        List<JsonValue> saved = adaSaves(hers -> root(hers).remove(0, 1));
+        bob.container.connect();
+
+        assertState(saved, bob.container);
+        assertThat(returned).anyMatch(work -> tree(work.document()).snapshot().toJson().contains("his"));
+    }
+
+    @Test
+    void tenUsersWhoEditAndRemoveTheirOwnCardsGetNothingBack() {
+        List<Peer> users = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            adaSaves(hers -> root(hers).insert(0, List.of(list(card("first")))));
+            users.add(join("user " + i));
+        }
+        users.forEach(user -> user.link.latency(20, 200));
+        for (int round = 0; round < 20; round++) {
+            for (int i = 0; i < users.size(); i++) {
+                Container own = users.get(i).container;
+                TreeNode column = column(own, i);
+                column.add(card("new"));
+                inForm(tree(own), () -> column.get(1).set("title", TreeContent.of("edited")));
+                column.remove(0, 1);
+                rig.service.advance(10);
+            }
+            users.get(round % users.size()).container.disconnect();
+            users.get(round % users.size()).container.connect();
+        }
+        settle();
+
+        assertThat(users).allSatisfy(user -> {
+            assertThat(user.rejected).isEmpty();
+            assertThat(user.events(ContainerEvent.Nacked.class)).isEmpty();
+            assertThat(state(user.container)).isEqualTo(state(ada.container));
+        });
+    }
+
+    @Test
     void aRemovalThatWasUndoneIsNotReturned() {
         UndoRedoStackManager undo = new UndoRedoStackManager(bob.container);
         undo.track(tree(bob.container));

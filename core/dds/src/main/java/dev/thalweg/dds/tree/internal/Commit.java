@@ -78,6 +78,8 @@ public final class Commit {
     /** Why its changes were discarded, until that has been reported. */
     @Nullable
     String refusal;
+    /** While it is pending: its moves that would close a cycle, which are no longer among its steps. */
+    List<Step> crossed = List.of();
     /** The operation that another client has sent for it. */
     @Nullable
     JsonValue sentAs;
@@ -128,6 +130,17 @@ public final class Commit {
         List<Step> steps = new ArrayList<>();
         changes.forEach(change -> steps.addAll(change.steps));
         return steps;
+    }
+
+    /** Returns its moves that have left their nodes in a cycle. It must be applied. */
+    List<Step> movesInCycle() {
+        List<Step> moves = new ArrayList<>(0);
+        for (Step step : steps()) {
+            if (step.moves() && step.node != null && step.node.climb(null, false) == null) {
+                moves.add(step);
+            }
+        }
+        return moves;
     }
 
     /** Returns its effect for an author that has processed all messages up to a reference, or on the trunk. */

@@ -17,7 +17,7 @@ final class CommitEffects {
     private final Effects effects;
     /* The nodes of the document that the commit removes or replaces, and those that it moves. */
     private final Set<Node> removed = new HashSet<>();
-    private final Set<Node> moved = new HashSet<>();
+    private final List<Node> moved = new ArrayList<>();
 
     /* The forest must show the state before the commit. */
     private CommitEffects(Forest forest, Commit commit, Effects effects) {
@@ -98,9 +98,8 @@ final class CommitEffects {
     /* Changing the view takes time, and typing in a form needs none. The forest shows the view of the commit's author. */
     private static boolean mayDestroy(Commit commit, Effects effects) {
         for (Step step : steps(commit)) {
-            if (step.kind == Step.DETACH || step.node != null && step.node != step.name.built
-                    && step.kind == Step.PLACE || step.target instanceof Slot slot
-                            && (effects.isUnseen(slot) || hasContent(step.name.tree))) {
+            if (step.kind == Step.DETACH || step.moves() || step.target instanceof Slot slot
+                    && (effects.isUnseen(slot) || hasContent(step.name.tree))) {
                 return true;
             }
         }
@@ -126,16 +125,16 @@ final class CommitEffects {
 
     /* Reports and returns whether a moved node has left the document with something that the commit does not remove. */
     private boolean strands() {
-        for (Step step : steps(commit)) {
-            Node top = step.node == null || step.target == null || step.node == step.name.built ? forest.top
-                    : step.node.climb(null, false);
-            // No undo could bring back removed nodes that form a cycle.
-            if (top == null || top != forest.top && moved.contains(step.node) && !removed.contains(top)) {
-                effects.strands();
-                return true;
-            }
+        // No undo could bring back removed nodes that form a cycle.
+        boolean strands = !commit.crossed.isEmpty() || !commit.movesInCycle().isEmpty();
+        for (Node node : moved) {
+            Node top = node.climb(null, false);
+            strands |= top != forest.top && !removed.contains(top);
         }
-        return false;
+        if (strands) {
+            effects.strands();
+        }
+        return strands;
     }
 
     /* Reports and returns whether the moves of others have taken a target to where no client would read the operation. */

@@ -49,6 +49,20 @@ final class EarlierTree implements EarlierView {
     public SummaryNode.Tree summarize() {
         kernel.showTrunk();
         timeline.showOwn(sequenceNumber - 1);
+        boolean cycle = false;
+        for (Commit commit : timeline.pending) {
+            cycle |= !commit.movesInCycle().isEmpty();
+        }
+        if (cycle) {
+            // A move that is about to be returned would hide the user's work in both branches.
+            timeline.showTrunk(timeline.after(sequenceNumber - 1));
+            for (Commit commit : timeline.pending) {
+                timeline.push(commit, sequenceNumber - 1);
+                if (!commit.movesInCycle().isEmpty()) {
+                    timeline.pop();
+                }
+            }
+        }
         return new TreeSummary(timeline).writeView();
     }
 }

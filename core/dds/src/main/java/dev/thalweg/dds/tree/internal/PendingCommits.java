@@ -87,6 +87,9 @@ final class PendingCommits {
             commit.lostAt = Commit.NEVER;
             commit.repeats = false;
             commit.sentAs = null;
+            if (repetition.listener != null) {
+                dropCrossedMoves(commit);
+            }
             if (later) {
                 canWait &= late.add(commit);
             } else if (!early.use(commit, reference)) {
@@ -98,6 +101,25 @@ final class PendingCommits {
             late.finish();
         }
         kernel.host().received();
+    }
+
+    /* No operation has a path into a cycle, so the later edits there would be lost. The container returns the commit. */
+    private void dropCrossedMoves(Commit commit) {
+        boolean moves = false;
+        for (Step step : commit.steps()) {
+            moves |= step.moves();
+        }
+        if (moves) {
+            timeline.push(commit, commit.reference);
+            List<Step> crossed = commit.movesInCycle();
+            timeline.pop();
+            if (!crossed.isEmpty()) {
+                early.clear();
+                commit.changes.forEach(change -> change.steps.removeIf(crossed::contains));
+                crossed.addAll(commit.crossed);
+                commit.crossed = crossed;
+            }
+        }
     }
 
     private TreeOperation encodeAgain(Commit commit) {

@@ -41,6 +41,11 @@ final class Step {
         return step;
     }
 
+    /** Returns whether it puts a node that it has not built into an array. */
+    boolean moves() {
+        return kind == PLACE && node != name.built;
+    }
+
     /** Returns the node that it would take out of the present state, or null. */
     @Nullable
     Node removes() {

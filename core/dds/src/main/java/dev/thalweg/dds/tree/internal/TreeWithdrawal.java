@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -147,6 +148,8 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
                 unmoved.put(step.node, step.target.owner);
             }
         }
+        commit.crossed.forEach(
+                step -> unmoved.put(Objects.requireNonNull(step.node), Objects.requireNonNull(step.target).owner));
         commit.rollBack();
         Repetition.discard(commit, null);
     }
