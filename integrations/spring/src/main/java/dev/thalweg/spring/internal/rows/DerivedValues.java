@@ -48,7 +48,8 @@ final class DerivedValues {
                 if (row == null || column.text != null || Row.same(shown.get(column), row.get(column))) {
                     continue;
                 }
-                JsonValue mark = !column.updatable || normalized.agree(shown, row, column) ? JsonValue.of(true) : null;
+                String author = normalized.authorOf(shown, row, column);
+                JsonValue mark = !column.updatable ? JsonValue.of(true) : author == null ? null : JsonValue.of(author);
                 if (mark != null) {
                     writes.computeIfAbsent(mark, absent -> new ArrayList<>())
                             .add(() -> shown.set(column, row.get(column)));

@@ -50,8 +50,8 @@ final class Merge {
     final Set<Difference.RowList> orders = new LinkedHashSet<>();
     /** The values that the store has written for other code than the edit, such as a hook. It adds them in the write. */
     final Set<Difference.Cell> sideEffects = new HashSet<>();
+    final Author author;
     private final Difference edit;
-    private final Author author;
     private final RowKeys keys;
     private final DeletedRows deleted;
     private final NormalizedValues normalized;

@@ -17,7 +17,7 @@ final class NormalizedValues {
 
     private record Place(String rowId, Table.Column column) {}
 
-    private record Value(@Nullable Object shown, @Nullable Object stored) {}
+    private record Value(@Nullable Object shown, @Nullable Object stored, String author) {}
 
     private final Map<Place, Value> values;
 
@@ -29,8 +29,7 @@ final class NormalizedValues {
     boolean agree(Row shown, Row stored, Table.Column column) {
         Object value = shown.get(column);
         Object now = stored.get(column);
-        Value known = values.get(new Place(shown.id, column));
-        if (known != null && Row.same(known.shown, value) && Row.same(known.stored, now)) {
+        if (authorOf(shown, stored, column) != null) {
             return true;
         }
         return switch (value) {
@@ -42,6 +41,14 @@ final class NormalizedValues {
                     Row.same(exact.setScale(rounded.scale(), RoundingMode.HALF_UP), rounded);
             case null, default -> Row.same(value, now);
         };
+    }
+
+    /** Returns the id of the user whose write has made the stored value of the shown one, or null. */
+    @Nullable
+    String authorOf(Row shown, Row stored, Table.Column column) {
+        Value known = values.get(new Place(shown.id, column));
+        return known != null && Row.same(known.shown, shown.get(column)) && Row.same(known.stored, stored.get(column))
+                ? known.author : null;
     }
 
     /** Returns the values after a write, given the rows that were read back in its transaction. */
@@ -63,7 +70,8 @@ final class NormalizedValues {
                         || merge.sideEffects.contains(new Difference.Cell(merged, column));
                 if (own && shown != null && stored != null && !Row.same(merged.get(column), stored.get(column))
                         && agree(shown, merged, column)) {
-                    next.put(new Place(shown.id, column), new Value(shown.get(column), stored.get(column)));
+                    next.put(new Place(shown.id, column),
+                            new Value(shown.get(column), stored.get(column), merge.author.id()));
                 }
             }
         }
