@@ -94,6 +94,32 @@ class ReplicaTest {
     }
 
     @Test
+    void inALargeDocumentOnlyTheFirstRejectionOfAUserMakesOthersWaitForALoad() throws Exception {
+        String id = start(ResourceLimits.DEFAULT.with(Limit.REFUSAL_TIME, 60_000), submission -> {
+            editOf(submission).apply();
+            return mentions(submission, "bad") ? new Decision.Reject("No") : Decision.ACCEPT;
+        });
+        Writer ada = service.writer(id, "ada");
+        for (int i = 0; i < 8; i++) {
+            ada.accepted(set("large" + i, '"' + "x".repeat(400_000) + '"'));
+        }
+        service.writer(id, "ben").refused(set("bad", "1"));
+        ada.accepted(set("a", "1"));
+
+        for (String key : List.of("b", "c")) {
+            Writer ben = service.writer(id, "ben");
+            ben.accepted(set("own", "1"));
+            ada.accepted(set("before " + key, "1"));
+            ben.refused(set("bad", "1"));
+            int loads = service.loads.get();
+            ada.accepted(set(key, "1"));
+            assertThat(service.loads).hasValue(loads);
+        }
+        assertThat(service.keys(id)).contains("a", "b", "c", "before b", "before c", "own").doesNotContain("bad");
+        assertThat(service.deferrals).isEmpty();
+    }
+
+    @Test
     void aUserWhoCausesTooManyReloadsWaitsAndOthersDoNot() throws Exception {
         // One reload counts as at least 10 ms.
         String id = start(ResourceLimits.DEFAULT.with(Limit.REFUSAL_TIME, 5));

@@ -140,7 +140,7 @@ final class Admission {
             }
         }
         if (!(decision instanceof Decision.Accept) && edit != null && edit.applied()) {
-            replica.discard();
+            replica.refused();
             charge(user, replica.loadNanos());
         }
         return decision;
@@ -158,6 +158,12 @@ final class Admission {
             case Decision.Accept accept -> throw new IllegalArgumentException("the batch is accepted");
         }
         return Objects.requireNonNull(decision.nack(number));
+    }
+
+    /** Returns whether the next batch of a member would be applied, and is more likely to be refused than those of others. */
+    boolean mayCostReplica(Member member) {
+        String user = Credential.user(member.client().user());
+        return budget.hasRefused(user) && budget.waitNanos(user) == 0;
     }
 
     /** Returns the seconds for which edits of a member's user are deferred because of what earlier refusals have cost. */
@@ -187,7 +193,7 @@ final class Admission {
     Decision givenUp(Late given) {
         context.monitor().failed(key, "a check of an edit of " + key + " is too slow; its author will try again",
                 given.where());
-        replica.discard();
+        replica.refused();
         budget.charge(given.call().user(), replica.loadNanos(), given.call().allowedNanos());
         return new Decision.Defer(Reasons.checkTimedOut(checkMillis), RETRY_SECONDS);
     }

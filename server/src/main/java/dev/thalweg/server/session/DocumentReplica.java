@@ -22,11 +22,14 @@ final class DocumentReplica {
     /* The estimate counts all operations, also those that later ones have overwritten. A reload corrects it. */
     private static final int MAX_GROWTH = 4;
     private static final long SMALL = 16 << 20;
+    /* A smaller document is loaded within some milliseconds. */
+    private static final long SPARE_FROM = 2 << 20;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final SessionContext context;
     private final Replicas replicas;
     private final DocumentKey key;
+    private final SpareReplica spare;
     /* Concurrent, because a check that was given up may still apply its batch to an earlier replica. */
     private final Map<String, String> sessionUsers = new ConcurrentHashMap<>();
     /* Set only during a round, so that an evicted replica is garbage. */
@@ -41,6 +44,7 @@ final class DocumentReplica {
         this.context = context;
         this.replicas = context.replicas();
         this.key = key;
+        spare = new SpareReplica(replicas);
     }
 
     /** Called when a round begins. */
@@ -58,6 +62,7 @@ final class DocumentReplica {
         current = null;
         if (summarized) {
             unreadable = null;
+            spare.drop();
         }
         if (replica == null) {
             return;
@@ -117,8 +122,45 @@ final class DocumentReplica {
     }
 
     void discard() {
+        refused();
+        spare.drop();
+    }
+
+    /** Called when it has applied a batch that is not stored. */
+    void refused() {
         current = null;
         replicas.remove(this);
+    }
+
+    /**
+     * Loads a {@link SpareReplica} if the document is large and the memory has room.
+     *
+     * @param unwritten the messages that follow the log
+     * @param then      runs on another thread when the load that this call begins has ended
+     * @return whether a load is running
+     */
+    boolean prepareSpare(List<LoggedMessage> unwritten, Runnable then) {
+        try {
+            // The previous one may be needed as the first.
+            if (loadedBytes < SPARE_FROM || get(unwritten) == null) {
+                return false;
+            }
+        } catch (StoreException | RuntimeException e) {
+            // It is tried again, and reported, when the batch is checked.
+            return false;
+        }
+        long limit = capacity;
+        return replicas.hasRoomFor(loadedBytes) && spare.prepare(() -> {
+            long start = System.nanoTime();
+            try {
+                Replica replica = replicas.read(key, limit, sessionUsers);
+                context.monitor().replicaLoaded(key, System.nanoTime() - start);
+                return replica;
+            } catch (StoreException | ProtocolException e) {
+                // The round that needs a replica tries again, and reports it.
+                return null;
+            }
+        }, then);
     }
 
     /* Returns -1 if it is not measured. */
@@ -132,19 +174,24 @@ final class DocumentReplica {
         long cpuStart = cpuNanos();
         try {
             capacity = replicas.capacity(key, required);
-            Replica replica = replicas.read(key, capacity, sessionUsers);
+            Replica taken = spare.take();
+            Replica replica = taken != null ? taken : replicas.read(key, capacity, sessionUsers);
             if (replica == null) {
                 unreadable = "it has no summary";
                 return;
+            } else if (taken != null) {
+                replicas.catchUp(key, taken);
             }
             for (LoggedMessage message : unwritten) {
                 replica.apply(message.read());
             }
             current = replica;
             loadedBytes = replica.bytes();
-            long nanos = System.nanoTime() - start;
-            loadNanos = cpuStart < 0 ? nanos : Math.max(0, cpuNanos() - cpuStart);
-            context.monitor().replicaLoaded(key, nanos);
+            if (taken == null) {
+                long nanos = System.nanoTime() - start;
+                loadNanos = cpuStart < 0 ? nanos : Math.max(0, cpuNanos() - cpuStart);
+                context.monitor().replicaLoaded(key, nanos);
+            }
         } catch (ProtocolException | Replica.TooLarge e) {
             unreadable = e.getMessage();
         }

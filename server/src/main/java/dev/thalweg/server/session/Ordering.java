@@ -21,6 +21,7 @@ import dev.thalweg.server.session.internal.SummaryResult;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -116,6 +117,9 @@ final class Ordering {
      */
     private record Step(Consumer<Round> work, long characters, @Nullable CompletableFuture<?> task) {}
 
+    /** Messages that wait for a {@link SpareReplica}. */
+    private record Parked(Sender sender, List<DocumentMessage> messages, long received, long characters) {}
+
     /** A connection in write mode. */
     private static final class Sender {
         final Member member;
@@ -125,6 +129,8 @@ final class Ordering {
         boolean ignored;
         /* The client sequence number with which a rejected batch began, or 0. A message that has it ends `ignored`. */
         int resumeAt;
+        /* The number of its entries among the parked messages. */
+        int parked;
         /* Whether it uses Levee's protocol. */
         boolean phoenix;
 
@@ -153,6 +159,8 @@ final class Ordering {
     private final LateChecks lateChecks;
     private final DocumentLock lock;
     private final Map<String, Sender> senders = new HashMap<>();
+    /* Oldest first. */
+    private final Queue<Parked> parked = new ArrayDeque<>();
     private int sinceCheckpoint;
     /* Null until this session has accepted one. */
     private @Nullable String latestSummary;
@@ -223,7 +231,12 @@ final class Ordering {
         for (DocumentMessage message : messages) {
             characters += BatchAssembler.characters(message);
         }
-        add(new Step(round -> receive(round, member, messages, received), characters, null));
+        long size = characters;
+        add(new Step(round -> {
+            if (!parks(round, member, messages, received, size)) {
+                receive(round, member, messages, received);
+            }
+        }, size, null));
     }
 
     /** Locks or unlocks the document after the steps so far. */
@@ -376,6 +389,40 @@ final class Ordering {
         }
         context.committer().submitOrWrite(new StoreWrite.Append(key, batch.messages(), checkpoint, batch.ref()),
                 failure -> loop.execute(() -> finished(round, failure, null)));
+    }
+
+    /* A user whose batch was refused waits until the next refusal would not make the others wait. */
+    private boolean parks(Round round, Member member, List<DocumentMessage> messages, long received, long characters) {
+        Sender sender = senders.get(member.clientId());
+        if (sender == null || sender.parked == 0 && !(senders.size() > 1 && admission.mayCostReplica(member)
+                && (!parked.isEmpty() || replica.prepareSpare(round.batch.messages(), this::wake)))) {
+            return false;
+        }
+        sender.parked++;
+        waiting.addAndGet(characters);
+        parked.add(new Parked(sender, messages, received, characters));
+        return true;
+    }
+
+    /* Called on any thread. */
+    private void wake() {
+        loop.execute(() -> add(this::unpark));
+    }
+
+    private void unpark(Round round) {
+        Parked next = parked.peek();
+        boolean present = next != null && senders.containsKey(next.sender().member.clientId());
+        if (next == null || present && replica.prepareSpare(round.batch.messages(), this::wake)) {
+            return;
+        }
+        parked.remove();
+        next.sender().parked--;
+        waiting.addAndGet(-next.characters());
+        wake();
+        // A client that has left sends its pending edits again.
+        if (present) {
+            receive(round, next.sender().member, next.messages(), next.received());
+        }
     }
 
     private void receive(Round round, Member member, List<DocumentMessage> messages, long received) {

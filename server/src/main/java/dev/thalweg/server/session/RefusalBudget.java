@@ -42,6 +42,12 @@ final class RefusalBudget {
         return Math.max(0, Math.max(shared, debt.paidAt() - now - MINUTE));
     }
 
+    /** Returns whether a batch of a user was refused in the last minute. */
+    boolean hasRefused(String user) {
+        Debt debt = debts.isEmpty() ? null : debts.get(user);
+        return debt != null && clock.getAsLong() - debt.refusedAt() < MINUTE;
+    }
+
     /**
      * Counts a refused batch.
      *

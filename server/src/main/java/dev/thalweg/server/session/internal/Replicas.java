@@ -240,6 +240,19 @@ public final class Replicas {
         }
     }
 
+    /** Applies the few messages that were stored since a replica was loaded. Blocks, but waits for no other load. */
+    public void catchUp(DocumentKey document, Replica replica) throws StoreException, ProtocolException {
+        LogReader log = new LogReader(store, document, replica.sequenceNumber(), LogReader.END);
+        for (LoggedMessage message = log.next(); message != null; message = log.next()) {
+            replica.apply(message.read());
+        }
+    }
+
+    /** Returns whether a further replica of an estimated size would evict no other. */
+    public synchronized boolean hasRoomFor(long more) {
+        return bytes + more <= memory;
+    }
+
     /** Returns the replica of an owner, or null if it has none or it was evicted. */
     public synchronized @Nullable Replica get(Object owner) {
         Kept entry = kept.get(owner);

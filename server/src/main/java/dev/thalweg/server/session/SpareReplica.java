@@ -1,0 +1,69 @@
+package dev.thalweg.server.session;
+
+import dev.thalweg.container.internal.Replica;
+import dev.thalweg.server.session.internal.Replicas;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A second replica of a large document, which is loaded beside its rounds. It takes the place of the first one when that
+ * has applied a refused batch, so that no other user waits for a load. Thread-safe.
+ */
+final class SpareReplica {
+    private final Replicas replicas;
+    private boolean loading;
+    /* Whether a load has ended, even if it has failed or its result was evicted. */
+    private boolean loaded;
+    /* Counts the calls of `drop`, which outdate a running load. */
+    private int drops;
+
+    SpareReplica(Replicas replicas) {
+        this.replicas = replicas;
+    }
+
+    /**
+     * Loads it unless that has happened.
+     *
+     * @param load returns null if it fails
+     * @param then runs on another thread when the load that this call begins has ended
+     * @return whether a load is running
+     */
+    synchronized boolean prepare(Supplier<@Nullable Replica> load, Runnable then) {
+        if (!loaded && !loading) {
+            loading = true;
+            int before = drops;
+            replicas.threads().execute(() -> {
+                Replica replica = null;
+                try {
+                    replica = load.get();
+                } finally {
+                    finish(replica, before);
+                    then.run();
+                }
+            });
+        }
+        return loading;
+    }
+
+    private synchronized void finish(@Nullable Replica replica, int dropsBefore) {
+        loading = false;
+        loaded = drops == dropsBefore;
+        if (loaded && replica != null) {
+            replicas.keep(this, replica);
+        }
+    }
+
+    /** Hands it over, or returns null if there is none. It lacks the messages since its load. */
+    synchronized @Nullable Replica take() {
+        Replica replica = replicas.get(this);
+        replicas.remove(this);
+        loaded = false;
+        return replica;
+    }
+
+    /** Forgets it, because the log alone would not bring it up to date. */
+    synchronized void drop() {
+        drops++;
+        var unused = take();
+    }
+}
