@@ -272,7 +272,8 @@ public final class Comments {
 
     /** Like {@link #add(SharedString, int, int, Author, String)}, with mentions. */
     public String add(SharedString text, int from, int to, Author author, String body, List<Author> mentions) {
-        String characters = Lookups.characters(text);
+        SearchedText searched = Lookups.characters(text);
+        String characters = searched.characters;
         Range range = from < 0 || to > characters.length() || Quotation.splits(characters, from)
                 || Quotation.splits(characters, to) ? null : Quotation.trimmed(text, from, to);
         if (range == null) {
@@ -280,13 +281,14 @@ public final class Comments {
                     + " must have whole characters of the text, whose length is " + characters.length());
         }
         String id = newId();
-        write(id, author, body, 0, Quotation.of(objects.handle(text), characters, range), mentions);
+        write(id, author, body, 0, Quotation.of(objects.handle(text), searched, range), mentions);
         return anchor(text, id, range);
     }
 
     /** Stores the comments of a file, and reads the text and the other comments only once for that. Not API. */
     public void addImported(SharedString text, ImportedThread... threads) {
-        String characters = Quotation.characters(text, 0, text.getLength());
+        SearchedText searched = Lookups.characters(text);
+        String characters = searched.characters;
         Map<String, List<StoredComment>> existing = stored(id -> true);
         for (ImportedThread thread : threads) {
             List<StoredComment> earlier = existing.get(thread.id());
@@ -297,7 +299,7 @@ public final class Comments {
                 quotation = first.isSurroundedIn(characters) ? first : new Quotation(first.text(), first.quote(), null);
             } else if (range != null) {
                 quotation = Quotation.of(Objects.requireNonNullElseGet(thread.shared(), () -> objects.handle(text)),
-                        characters, range);
+                        searched, range);
             }
             double order = earlier == null ? 0 : earlier.getLast().order() + 1;
             for (Comment comment : thread.comments()) {
@@ -359,7 +361,7 @@ public final class Comments {
         return quotation.around() != null && text(quotation).filter(text -> {
             // The words are usually at their anchor.
             SequenceInterval anchor = anchors(text).getIntervalById(threadId);
-            String characters = Lookups.characters(text);
+            String characters = Lookups.characters(text).characters;
             return anchor != null && quotation.isSurroundedAt(characters, anchor.start())
                     || quotation.isSurroundedIn(characters);
         }).isPresent();

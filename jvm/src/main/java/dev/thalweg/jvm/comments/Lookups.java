@@ -26,7 +26,7 @@ final class Lookups {
     private static final class Characters {
         /* Null if the text has changed since they were read. */
         @Nullable
-        String all;
+        SearchedText all;
     }
 
     private Lookups() {}
@@ -63,11 +63,11 @@ final class Lookups {
     }
 
     /** Returns all {@linkplain Quotation#characters characters} of a text. */
-    static String characters(SharedString text) {
+    static SearchedText characters(SharedString text) {
         Characters known = CHARACTERS.computeIfAbsent(text, Lookups::follow);
         // A listener of the text can run before the one that forgets them.
-        if (known.all == null || known.all.length() != text.getLength()) {
-            known.all = Quotation.characters(text, 0, text.getLength());
+        if (known.all == null || known.all.characters.length() != text.getLength()) {
+            known.all = new SearchedText(Quotation.characters(text, 0, text.getLength()));
         }
         return known.all;
     }

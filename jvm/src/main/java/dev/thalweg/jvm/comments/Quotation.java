@@ -25,11 +25,12 @@ record Quotation(Handle text, String quote, @Nullable Surroundings around) {
     record Range(int from, int to) {}
 
     /** Returns the quotation of a range of the {@link #characters} of a text. */
-    static Quotation of(Handle text, String characters, Range range) {
+    static Quotation of(Handle text, SearchedText searched, Range range) {
+        String characters = searched.characters;
         int end = Math.min(range.to, range.from + MAX_QUOTE);
         String quote = characters.substring(range.from, splits(characters, end) ? end - 1 : end);
         return new Quotation(text, quote,
-                quote.length() == range.to - range.from ? Surroundings.at(characters, range) : null);
+                quote.length() == range.to - range.from ? Surroundings.at(searched, range) : null);
     }
 
     /**

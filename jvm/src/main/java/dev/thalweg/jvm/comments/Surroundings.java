@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 record Surroundings(int beforeLength, int beforeSum, int afterLength, int afterSum) {
     private static final int MAX_LENGTH = 32;
     /* Fewer equal characters next to equal words can be chance. */
-    private static final int MIN_LENGTH = 5;
+    private static final int MIN_LENGTH = SearchedText.MIN_LENGTH;
 
     static Surroundings of(String before, String after) {
         return new Surroundings(before.length(), checksum(before), after.length(), checksum(after));
@@ -23,13 +23,14 @@ record Surroundings(int beforeLength, int beforeSum, int afterLength, int afterS
      * Returns those of a range, or null if they do not identify it. The blocks next to it count only if its own block
      * does not.
      */
-    static @Nullable Surroundings at(String characters, Range range) {
+    static @Nullable Surroundings at(SearchedText text, Range range) {
+        String characters = text.characters;
         String before = before(characters, range, MAX_LENGTH);
         String after = after(characters, range, MAX_LENGTH);
         String ownBefore = before.substring(Math.max(0, before.lastIndexOf('\n')));
         String ownAfter = after.contains("\n") ? after.substring(0, after.indexOf('\n') + 1) : after;
-        return isUnique(characters, ownBefore) || isUnique(characters, ownAfter) ? of(ownBefore, ownAfter)
-                : isUnique(characters, before) || isUnique(characters, after) ? of(before, after) : null;
+        return isUnique(text, ownBefore) || isUnique(text, ownAfter) ? of(ownBefore, ownAfter)
+                : isUnique(text, before) || isUnique(text, after) ? of(before, after) : null;
     }
 
     /** Returns stored ones, or null if the value has another form. */
@@ -54,8 +55,9 @@ record Surroundings(int beforeLength, int beforeSum, int afterLength, int afterS
 
     /** Returns whether they are around a range, and no other place of the text resembles it. */
     boolean identify(String characters, Range range) {
-        return areAround(characters, range) && (isUnique(characters, before(characters, range, beforeLength))
-                || isUnique(characters, after(characters, range, afterLength)));
+        SearchedText text = new SearchedText(characters);
+        return areAround(characters, range) && (isUnique(text, before(characters, range, beforeLength))
+                || isUnique(text, after(characters, range, afterLength)));
     }
 
     boolean areAround(String characters, Range range) {
@@ -70,9 +72,8 @@ record Surroundings(int beforeLength, int beforeSum, int afterLength, int afterS
         return characters.substring(range.to(), Math.min(characters.length(), range.to() + length));
     }
 
-    private static boolean isUnique(String characters, String side) {
-        return side.replace("\n", "").length() >= MIN_LENGTH
-                && characters.indexOf(side, characters.indexOf(side) + 1) < 0;
+    private static boolean isUnique(SearchedText text, String side) {
+        return side.replace("\n", "").length() >= MIN_LENGTH && !text.repeats(side);
     }
 
     private static int checksum(String side) {

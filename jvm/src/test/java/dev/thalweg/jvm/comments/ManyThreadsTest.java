@@ -9,6 +9,8 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,17 @@ class ManyThreadsTest {
             });
         }
         return bytes[0] / count;
+    }
+
+    @Test
+    void theIndexFindsWhatASearchFinds() {
+        Random random = new Random(1);
+        String characters = random.ints(2_000, 'a', 'd').mapToObj(Character::toString).collect(Collectors.joining());
+        SearchedText text = new SearchedText(characters);
+        for (int from = 0; from + 12 <= characters.length(); from++) {
+            String part = characters.substring(from, from + 5 + random.nextInt(8));
+            assertThat(text.repeats(part)).as(part).isEqualTo(characters.indexOf(part) != characters.lastIndexOf(part));
+        }
     }
 
     @Test
