@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.util.List;
@@ -210,6 +212,20 @@ class FormatsTest {
     private void assertRefused(Runnable call, String message) {
         assertThatIllegalArgumentException().isThrownBy(call::run).withMessageContaining(message);
         assertThat(RichTexts.toPlainText(text)).isEqualTo("kept");
+    }
+
+    @Test
+    void theHeapLimitsTheBlocksAndTheirFormats() {
+        InputLimits standard = InputLimits.STANDARD;
+        assertThat(standard.memory()).isEqualTo(Runtime.getRuntime().maxMemory());
+        InputLimits small = new InputLimits(standard.length(), standard.images(), standard.blocks(),
+                standard.expandedLength(), 1 << 20);
+        assertThat(Format.HTML.read("<p>a".repeat(150), new Input(Schema.STANDARD, small))).hasSize(150);
+        for (String html : List.of("<p>a".repeat(200), "<b>a</b>b".repeat(150))) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> Format.HTML.read(html, new Input(Schema.STANDARD, small)))
+                    .withMessageEndingWith("2 MB of blocks in memory, and the limit is 1");
+        }
     }
 
     @Test

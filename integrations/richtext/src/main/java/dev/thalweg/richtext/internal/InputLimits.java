@@ -26,8 +26,8 @@ public record InputLimits(long length, long images, long blocks, long expandedLe
     /** About the stored length of an entry of {@code $in}. */
     public static final int ENTRY_LENGTH = 32;
     /* Bytes of the heap, with an embedded service that applies and stores the edit. */
-    private static final int PER_BLOCK = 3_500;
-    private static final int PER_RUN = 2_000;
+    private static final int PER_BLOCK = 2_000;
+    private static final int PER_RUN = 3_500;
     private static final int PER_CONTAINER = 1_000;
     private static final int MEGABYTE = 1 << 20;
     private static final Pattern IMAGE = Pattern.compile("data:image/[\\w.+-]{1,20};base64,[A-Za-z0-9+/=]*+");
