@@ -80,14 +80,15 @@ export async function openSuggested(t, names, content, options) {
         }
         service.pause();
     }
-    /* Delivers everything, and checks that all editors agree, and that nothing was rejected. */
+    /* Delivers everything, and checks that all editors agree, and that only the expected edits were rejected. A pattern stands for any that match. */
     async function settle(expectedRejections = []) {
         await exchange(...clients.keys());
         service.resume();
         await Promise.all(editors.map(({ container }) => container.synced().catch(() => {})));
         await service.settled();
         service.pause();
-        assert.deepEqual(rejected.splice(0), expectedRejections);
+        const reasons = rejected.splice(0);
+        assert.deepEqual(reasons, Array.isArray(expectedRejections) ? expectedRejections : reasons.filter((each) => expectedRejections.test(each)));
         for (const editor of editors) {
             editor.check();
             assert.deepEqual(editor.text.contents(), editors[0].text.contents());

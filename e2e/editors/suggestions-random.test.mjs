@@ -168,16 +168,15 @@ async function concurrently(t, seed) {
         }
         editor.check();
     }
-    await settle();
+    // The second of two concurrent formats of one attribute returns to its author.
+    await settle(/decided or changed/);
     await assertHighlights(editors[0]);
     editors[0].suggestions.declineAll();
     await settle();
     assert.deepEqual(editors[1].text.contents(), original);
 }
 
-// The check that keeps an author from changing an accepted suggestion cannot tell a decision from a tag that was overwritten.
-// Remove this test, and its entry in docs/specifications/rare-faults.md, when it fails. It is why seed 22 fails concurrently.
-test("known failure: two writers suggest a format concurrently, and a further change is rejected as decided", async (t) => {
+test("of two formats that writers suggest concurrently, the first stays and the second is rejected", async (t) => {
     const { editors: [, bob, eve], exchange, settle } = await openSuggested(t, ["ada", "bob", "eve"], START);
     const suggestLevel = (editor, level) => editor.at("|Plan").run(setAttributes("heading", { level }));
     suggestLevel(bob, 2);
@@ -185,8 +184,8 @@ test("known failure: two writers suggest a format concurrently, and a further ch
     await exchange(1);
     await exchange(2);
     suggestLevel(bob, 4);
-    await settle(["bob: The suggestion was decided or changed in the meantime"]);
-    assert.deepEqual(bob.listed(), ["eve $.level"]);
+    await settle(["eve: The suggestion was decided or changed in the meantime"]);
+    assert.deepEqual([bob.listed(), eve.doc.firstChild.attrs.level], [["bob $.level"], 4]);
 });
 
 const aroundImages = (t, seed) => inTurn(t, seed, fillWithInlineImages);

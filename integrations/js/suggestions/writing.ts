@@ -88,9 +88,9 @@ export function writeSuggested({ text, author, canEdit, endBatch }: Writer, stor
             return tag.author === author.id && pending && (kind === "insertion" ? keys.length > 0 : kind === "format" && keys.includes(changed));
         });
     }
-    // The service rejects a reviewer's format after a concurrent change of its attribute. That must not cost the new words.
+    // The service rejects a format after a concurrent change of its attribute. That must not cost the new words.
     const isFormat = (edit: Edit) => "retain" in edit && Object.keys(edit.attributes ?? {}).some((key) => key.startsWith(FORMAT));
-    if (!canEdit && struck.some(isFormat) && struck.some((edit) => "insert" in edit && /[^\n\uFFFC]/.test(edit.insert))) {
+    if (struck.some(isFormat) && struck.some((edit) => "insert" in edit && /[^\n\uFFFC]/.test(edit.insert))) {
         text.apply(struck.map((edit) => (isFormat(edit) ? edit : { retain: consumed(edit) })), { origin });
         endBatch();
         text.apply(struck.map((edit) => (isFormat(edit) ? { retain: consumed(edit) } : edit)), { origin });

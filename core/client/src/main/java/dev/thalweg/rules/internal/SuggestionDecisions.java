@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rejects a batch that accepts or declines a suggestion which is no longer what its author saw, whatever the token is.
  * Otherwise, if one user accepts a replacement while another declines it, the old and the new words would both be removed.
+ * It also rejects a suggested format that would replace one which another user has suggested concurrently.
  */
 public final class SuggestionDecisions {
     /** Characters that a decision names. */
@@ -42,31 +43,39 @@ public final class SuggestionDecisions {
     public static @Nullable SuggestionDecisions watch(Replica.Batch batch) {
         SuggestionDecisions decisions = null;
         for (Replica.Operation operation : batch.operations()) {
-            Sequence string = decides(operation.edit()) ? EditedStrings.of(batch.replica(), operation) : null;
+            Sequence string = needsCheck(operation.edit(), batch) ? EditedStrings.of(batch.replica(), operation) : null;
             if (string != null) {
                 decisions = decisions == null ? new SuggestionDecisions() : decisions;
                 decisions.strings.add(string);
-                string.inspector = decisions::inspect;
+                SuggestionDecisions watching = decisions;
+                string.inspector = (edit, runs) -> watching.inspect(string, edit, runs);
             }
         }
         return decisions;
     }
 
-    private static boolean decides(@Nullable JsonValue operation) {
+    private static boolean needsCheck(@Nullable JsonValue operation, Replica.Batch batch) {
         if (!(operation instanceof JsonObject edit)) {
             return false;
         }
         if (edit.get("ops") instanceof JsonArray group) {
             for (int i = 0; i < group.size(); i++) {
-                if (decides(group.get(i))) {
+                if (needsCheck(group.get(i), batch)) {
                     return true;
                 }
             }
         }
-        return edit.get("props") instanceof JsonObject values && values.has(SuggestionKeys.DECIDED);
+        JsonObject values = edit.get("props") instanceof JsonObject props ? props : JsonObject.EMPTY;
+        for (int i = 0; i < values.size(); i++) {
+            if (values.name(i).equals(SuggestionKeys.DECIDED)
+                    || values.name(i).startsWith(SuggestionKeys.FORMAT) && batch.concurrent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    private void inspect(SequenceEdit edit, List<Run> runs) {
+    private void inspect(Sequence string, SequenceEdit edit, List<Run> runs) {
         if (edit instanceof SequenceEdit.Insert insert && insert.properties().has(SuggestionKeys.DECIDED)) {
             restored.add(insert.properties());
         } else if (edit instanceof SequenceEdit.Annotate annotate
@@ -84,7 +93,21 @@ public final class SuggestionDecisions {
             }
         } else if (edit instanceof SequenceEdit.Annotate annotate && annotate.values().has(SuggestionKeys.DECIDED)) {
             runs.forEach(run -> outdated |= namesReplacedUser(annotate.values(), run.properties()));
+        } else if (edit instanceof SequenceEdit.Annotate annotate && !string.copies.restoring) {
+            runs.forEach(run -> outdated |= !run.removed() && replacesFormat(annotate.values(), run.properties()));
         }
+    }
+
+    private static boolean replacesFormat(JsonObject written, JsonObject attributes) {
+        for (int i = 0; i < written.size(); i++) {
+            String key = written.name(i);
+            JsonObject tag = key.startsWith(SuggestionKeys.FORMAT) ? SuggestionKeys.tag(written, key) : null;
+            JsonObject earlier = tag == null ? null : SuggestionKeys.pendingTag(attributes, key);
+            if (tag != null && earlier != null && !SuggestionKeys.author(tag).equals(SuggestionKeys.author(earlier))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /* A client that has not loaded the document since a user was replaced removes the key with the former id. */
