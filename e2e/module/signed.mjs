@@ -80,7 +80,9 @@ console.log("replicas");
     const open = (store, more) => openSignedText(unique("diary"), { ...options, store: store && join(folder, store), ...more });
     const write = async (store, word, online, more) => {
         const { text, session } = await open(store, more);
-        if (!online) {
+        if (online) {
+            await session.synced();
+        } else {
             session.disconnect();
         }
         text.insert(text.length, word);
@@ -127,6 +129,9 @@ console.log("replicas");
     const key = await SigningKey.generate();
     const offline = { tokenProvider: { fetchToken: () => new Promise(() => {}) } };
     const open = (device, more) => openSignedText(unique("notes"), { ...options, key, store: join(folder, device), ...more });
+    const office = await open("office");
+    office.text.insert(0, ".");
+    await office.session.synced();
     for (const device of ["phone", "tablet"]) {
         await (await open(device)).session.close();
         const { text, session, replica } = await open(device, offline);
@@ -141,7 +146,7 @@ console.log("replicas");
         await session.close();
     }
     for (const { text, replica } of [await open("tablet", offline), await openSignedText(unique("notes"), options)]) {
-        assert.match(text.text, /^(phonetablet|tabletphone)$/);
+        assert.match(text.text, /^(phonetablet|tabletphone)\.$/);
         assert.deepEqual([...new Set(text.blame(0, text.length).map(({ author }) => author))], [key.publicKey]);
         assert.deepEqual([replica.alerts(), replica.equivocations()], [[], []]);
     }
