@@ -47,6 +47,8 @@ public final class PekkoNodes implements Nodes {
                 roles = [n%d]
                 seed-nodes = ["pekko://bench@127.0.0.1:%d"]
                 jmx.multi-mbeans-in-same-jvm = on
+                failure-detector.acceptable-heartbeat-pause = 60s
+                sharding.number-of-shards = 30
                 sharding.passivation.default-idle-strategy.idle-entity.timeout = 10s
               }
               persistence.journal.plugin = jdbc-journal
