@@ -11,7 +11,7 @@ record NightlyJob(JdbcClient sql) {
     @Scheduled(cron = "${customers.job}")
     void run() {
         sql.sql("""
-                update customer set balance = balance + 5, notes = concat('Late fee charged.', char(10), notes), version = version + 1
+                update customer set balance = balance + 5, notes = concat('Late fee charged.', chr(10), notes), version = version + 1
                 where balance > credit_limit""").update();
         sql.sql("update contact set email = lower(email)").update();
     }
