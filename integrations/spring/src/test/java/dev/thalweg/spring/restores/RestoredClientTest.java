@@ -52,6 +52,7 @@ class RestoredClientTest {
     private static final long SCALED = 2;
     private static final long PET_DELETED = 3;
     private static final long NOTES_TYPED = 4;
+    private static final int MANY = 30;
     private static final String ARI = "Ari 7 2021-05-04 0 1 Shot";
     private static final String BO = "Bo 9 2";
 
@@ -273,6 +274,23 @@ class RestoredClientTest {
         edit(form -> form.get("pets").remove(0, 1));
         assertThat(restore(point)).containsExactly("form: the field pets.0.rank, which no user can change");
         assertThat(pets()).containsExactly("Ari 7 2021-05-04 8 1 Shot", BO);
+    }
+
+    @Test
+    void manyRowsReturnThatWereDeletedOneByOne() {
+        create();
+        sql.update("insert into animal (client, place, version, name, rank)"
+                + " select ?, x, 0, concat('Pup', x), x from system_range(2, ?)", key, MANY - 1);
+        sql.update("update client set pet_count = ? where id = ?", MANY, key);
+        catchUp();
+        int point = page.sequenceNumber();
+        List<String> all = pets();
+        for (int i = MANY; i > 0; i--) {
+            int end = i;
+            save(page, parts -> parts.form().root().get("pets").remove(end - 1, end));
+        }
+        assertThat(restore(point)).isEmpty();
+        assertThat(pets()).hasSize(MANY).isEqualTo(all);
     }
 
     @Test

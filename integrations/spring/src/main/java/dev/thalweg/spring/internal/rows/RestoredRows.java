@@ -80,8 +80,14 @@ final class RestoredRows {
         values.put(then.id, returning);
     }
 
-    private VersionRow lastState(VersionRow deletedRow) {
-        return Objects.requireNonNullElse(deleted.lastState(deletedRow.id), deletedRow);
+    /* It takes a load of the document, which is needless if the version decides on all that the row has. */
+    private VersionRow lastState(VersionRow then) {
+        boolean isDecided = then.undeclared().isEmpty()
+                && then.table.children.stream().allMatch(list -> isRestored(list, then.id))
+                && then.components().allMatch(column -> column.updatable
+                        && then.value(column) instanceof VersionRow.Decoded(Object value)
+                        && (value != null || (column.component != null && column.component.optional())));
+        return isDecided ? then : Objects.requireNonNullElse(deleted.lastState(then.id), then);
     }
 
     private boolean exists(String id) {
