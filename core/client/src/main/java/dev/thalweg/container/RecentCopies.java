@@ -174,8 +174,8 @@ final class RecentCopies {
             if (edit.sequenceNumber <= reference) {
                 break;
             }
-            if ((edit.removal > reference || overtaken && edit.isCopy) && edit.path.equals(operation.path())
-                    && !edit.clientId.equals(operation.clientId()) && !(edit.located && apart.test(edit.path))) {
+            if ((edit.removal > reference || overtaken && edit.isCopy) && !edit.clientId.equals(operation.clientId())
+                    && edit.path.equals(operation.path()) && !(edit.located && apart.test(edit.path))) {
                 return true;
             }
         }
@@ -191,8 +191,8 @@ final class RecentCopies {
             Edit other = older.next();
             if (other.sequenceNumber <= reference) {
                 break;
-            } else if (other.bringsBack && other.path.equals(operation.path())
-                    && !other.clientId.equals(operation.clientId())) {
+            } else if (other.bringsBack && !other.clientId.equals(operation.clientId())
+                    && other.path.equals(operation.path())) {
                 JsonObject edit = operation.edit();
                 JsonValue changes = edit == null ? null : edit.get("changeset");
                 return has(changes, "refreshers") && has(changes, "moveOut");
