@@ -116,6 +116,8 @@ export class EditorElement extends BaseElement implements EditorProperties {
         element.addEventListener(UNDO_REFUSED, (event) => {
             event.preventDefault();
             toolbar.report((event as CustomEvent<{ redo: boolean }>).detail.redo ? this.#texts.editorRedoRefused : this.#texts.editorUndoRefused);
+            // The step is gone without a transaction.
+            this.update();
         });
         this.role ??= "group";
         this.render();

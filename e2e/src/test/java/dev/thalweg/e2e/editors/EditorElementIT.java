@@ -116,7 +116,7 @@ class EditorElementIT {
     void saysWhyAnUndoIsImpossible() {
         open(SHORT);
         caretBehind("motor");
-        page.keyboard().type("bike");
+        page.keyboard().insertText("bike");
         awaitHtml(SHORT.replace("motor", "motorbike"));
         document.edit(text -> RichTexts.setHtml(text.collaborative(), SHORT));
         assertThat(text(page)).not().containsText("bike");
