@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * Damaged parts are copied to a file `aside.<n>.<place>` and reported before anything is truncated.
  */
 public final class FileJournal implements BlockingJournal {
+    /** Deleting a stream whose name ends like this also erases the truncated records of all other streams. */
+    public static final String COMPACTION = "-compaction";
+
     private static final long COMPACT_FROM = 8L << 20;
     private static final String NAME = "journal.";
     private static final int READERS = 16;
@@ -263,7 +266,9 @@ public final class FileJournal implements BlockingJournal {
             }
             end = file.place();
             if (!deleted.isEmpty()) {
-                erase(live < end / 2);
+                erase(live < end / 2 || group.stream()
+                        .anyMatch(
+                                write -> write instanceof JournalWrite.Delete && write.stream().endsWith(COMPACTION)));
             } else if (end >= compactFrom && live < end / 2) {
                 compact();
             }

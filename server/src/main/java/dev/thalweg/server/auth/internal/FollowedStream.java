@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
@@ -142,8 +143,8 @@ public final class FollowedStream implements AutoCloseable {
             // Backups report a truncated stream without a snapshot as damaged.
             journal.<StreamExtent>ask((open, outcome) -> open.save(name, end, Utf8.encode("{}"), outcome));
             journal.<StreamExtent>ask((open, outcome) -> open.truncate(name, end, outcome));
-            // A journal in a folder keeps truncated records in its file until a stream is deleted.
-            String scratch = name + "-compaction";
+            // A journal in a folder keeps truncated records in its file until such a stream is deleted.
+            String scratch = name + FileJournal.COMPACTION;
             journal.<StreamExtent>ask(
                     (open, outcome) -> open.append(scratch, Journal.ANY, List.of(new byte[1]), outcome));
             journal.<StreamExtent>ask((open, outcome) -> open.delete(scratch, outcome));
