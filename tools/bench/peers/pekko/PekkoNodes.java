@@ -32,7 +32,7 @@ import org.apache.pekko.persistence.typed.javadsl.ReplicationContext;
 
 /**
  * Pekko's replicated event sourcing with the JDBC journal: one replica on each node, in cluster sharding. Events are published
- * directly, so the journal is polled only every 30 seconds. Entities are passivated after ten seconds, as in Thalweg.
+ * directly. An entity polls the journal for those that it has missed, which must happen before it is passivated after ten seconds.
  */
 public final class PekkoNodes implements Nodes {
     private static final String TYPE = "counter";
@@ -56,7 +56,7 @@ public final class PekkoNodes implements Nodes {
             }
             jdbc-journal.use-shared-db = slick
             jdbc-snapshot-store.use-shared-db = slick
-            jdbc-read-journal { use-shared-db = slick, refresh-interval = 30s }
+            jdbc-read-journal { use-shared-db = slick, refresh-interval = 5s }
             pekko-persistence-jdbc.shared-databases.slick {
               profile = "slick.jdbc.PostgresProfile$"
               db {

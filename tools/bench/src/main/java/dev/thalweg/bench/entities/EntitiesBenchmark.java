@@ -45,8 +45,8 @@ public final class EntitiesBenchmark implements Callable<Integer> {
     public Integer call() throws Exception {
         StringBuilder table = new StringBuilder(
                 """
-                        | entities | system | commands | commands/s | CPU ms per command | heap per node after them, MB | when idle, MB | idle CPU, ms/s |
-                        |--:|---|--:|--:|--:|--:|--:|--:|
+                        | entities | system | commands | confirmed/s | then on all nodes after, s | CPU ms per command | heap per node after them, MB | when idle, MB | idle CPU, ms/s |
+                        |--:|---|--:|--:|--:|--:|--:|--:|--:|
                         """);
         for (int size : sizes) {
             for (String system : systems) {
@@ -75,7 +75,7 @@ public final class EntitiesBenchmark implements Callable<Integer> {
             String output = ProcessCommand.java(List.of("-Xmx" + Nodes.COUNT * 256 + "m", "-XX:+ExitOnOutOfMemoryError",
                     "-cp", classPath, Workload.class.getName(), nodes, server.getJdbcUrl("postgres", "postgres"),
                     processId(server), String.valueOf(size), String.valueOf(Math.max(size, MIN_COMMANDS)),
-                    String.valueOf(seconds))).limit(Duration.ofSeconds(4L * seconds + 180)).run();
+                    String.valueOf(seconds))).limit(Duration.ofSeconds(2L * seconds + 360)).run();
             String result = output.substring(output.lastIndexOf(Workload.RESULT) + Workload.RESULT.length());
             return (JsonObject) JsonValue.parse(result.lines().findFirst().orElseThrow());
         }
@@ -109,9 +109,12 @@ public final class EntitiesBenchmark implements Callable<Integer> {
     private static String row(int size, String system, JsonObject result) throws ProtocolException {
         double commands = result.number("commands");
         double megabytes = Nodes.COUNT * 1e6;
-        return String.format(Locale.ROOT, "| %,d | %s | %,.0f%s | %,.0f | %.2f | %.0f | %.0f | %.0f |%n", size, system,
-                commands, result.optionalBool("replicated", false) ? "" : ", not all replicated",
-                commands / result.number("seconds"), result.number("cpu") / commands,
+        return String.format(Locale.ROOT, "| %,d | %s | %,.0f | %,.0f | %s | %.2f | %.0f | %.0f | %.0f |%n", size,
+                system,
+                commands, commands / result.number("seconds"),
+                String.format(Locale.ROOT, result.optionalBool("replicated", false) ? "%.1f" : "over %.0f",
+                        result.number("lag")),
+                result.number("cpu") / commands,
                 result.number("busyHeap") / megabytes, result.number("idleHeap") / megabytes, result.number("idleCpu"));
     }
 }

@@ -15,6 +15,7 @@ public final class Workload {
     private static final int IN_FLIGHT = 192;
     private static final int WARM_UP_ENTITIES = 300;
     private static final int WARM_UP_COMMANDS = 6_000;
+    private static final Duration REPLICATION = Duration.ofSeconds(30);
     /* Both systems close an entity after ten idle seconds, and check that only now and then. */
     private static final Duration SETTLE = Duration.ofSeconds(17);
     private static final Duration IDLE = Duration.ofSeconds(10);
@@ -22,7 +23,7 @@ public final class Workload {
     private final Nodes nodes;
     private final ProcessHandle database;
     private final Duration limit;
-    private long expected;
+    private long stored;
 
     private Workload(Nodes nodes, ProcessHandle database, Duration limit) {
         this.nodes = nodes;
@@ -45,13 +46,13 @@ public final class Workload {
     }
 
     private void measure(int entities, int commands) throws InterruptedException {
-        var unused = send("warm-", WARM_UP_ENTITIES, WARM_UP_COMMANDS);
+        var unused = awaitReplication(send("warm-", WARM_UP_ENTITIES, WARM_UP_COMMANDS));
         double cpu = cpuMillis();
         long start = System.nanoTime();
-        long before = expected;
-        boolean replicated = send("", entities, commands);
-        JsonObject.Builder result = JsonObject.builder().put("commands", (expected - before) / Nodes.COUNT)
-                .put("replicated", replicated).put("seconds", (System.nanoTime() - start) / 1e9)
+        long confirmed = send("", entities, commands);
+        long sent = System.nanoTime();
+        JsonObject.Builder result = JsonObject.builder().put("commands", confirmed).put("seconds", (sent - start) / 1e9)
+                .put("replicated", awaitReplication(confirmed)).put("lag", (System.nanoTime() - sent) / 1e9)
                 .put("cpu", cpuMillis() - cpu).put("busyHeap", Heap.used());
         Thread.sleep(SETTLE);
         cpu = cpuMillis();
@@ -60,8 +61,8 @@ public final class Workload {
         System.out.println(RESULT + result.build().toJson());
     }
 
-    /* Successive commands of an entity go to different nodes. Returns whether all nodes have stored all confirmed events. */
-    private boolean send(String prefix, int entities, int commands) throws InterruptedException {
+    /* Successive commands of an entity go to different nodes. Returns the number of confirmed ones. */
+    private long send(String prefix, int entities, int commands) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         Semaphore free = new Semaphore(IN_FLIGHT);
         AtomicLong confirmed = new AtomicLong();
@@ -73,13 +74,19 @@ public final class Workload {
                         free.release();
                     });
         }
-        end += limit.toNanos();
-        while ((free.availablePermits() < IN_FLIGHT || nodes.storedEvents() < expected + Nodes.COUNT * confirmed.get())
-                && System.nanoTime() < end) {
+        free.acquire(IN_FLIGHT);
+        return confirmed.get();
+    }
+
+    /* Returns whether all nodes have stored the events of the last commands in time. */
+    private boolean awaitReplication(long commands) throws InterruptedException {
+        long expected = stored + Nodes.COUNT * commands;
+        long end = System.nanoTime() + REPLICATION.toNanos();
+        for (stored = nodes.storedEvents(); stored < expected
+                && System.nanoTime() < end; stored = nodes.storedEvents()) {
             Thread.sleep(20);
         }
-        expected += Nodes.COUNT * confirmed.get();
-        return nodes.storedEvents() >= expected;
+        return stored >= expected;
     }
 
     private double cpuMillis() {
