@@ -106,7 +106,7 @@ class TextReleasesIT {
         reconnect(plain);
         type(plain, "[name=sku]", " unlinked");
         assertReturned(plain, "unlinked");
-        assertThat(plain.locator("[name=sku]")).hasValue("A1");
+        assertThat(plain.locator("[name=sku]")).isEmpty();
         plain.fill("[name=name]", "Valve");
         plain.press("[name=name]", "Enter");
         application.awaitRow(plain, "1", "Valve");

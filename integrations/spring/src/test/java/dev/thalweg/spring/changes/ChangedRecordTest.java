@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.internal.SchemaConflicts;
 import dev.thalweg.dds.tree.internal.TreeRebuild;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -195,13 +196,17 @@ class ChangedRecordTest {
     }
 
     @Test
-    void fieldsThatTheRecordLacksKeepTheirValuesAndAcceptNoOthers() {
+    void fieldsThatTheRecordLacksLoseTheirValuesAndAcceptNoOthers() {
         try (var listing = result(ada.openExisting("listing-7", Shop.type(First.Listing.class)));
                 var later = result(ada.openExisting("listing-7", Shop.type(Second.Listing.class)))) {
-            assertThat(listing.<First.Listing>read(page -> page.form().root().value())).isEqualTo(new First.Listing(
-                    "Pump", "fragile", List.of(new First.PartForm("parts:107", "Seal", Optional.of("S1")))));
+            assertThat(listing.<String>read(page -> page.form().tree().root().toJson().toJson())).contains("Seal")
+                    .doesNotContain("fragile", "S1");
             assertThat(later.<Optional<String>>read(page -> page.form().root().value().colour())).contains("red");
 
+            // As a page of the earlier release does before it edits.
+            save(listing, page -> page.form().tree().upgradeSchema(
+                    SchemaConflicts.upgrade(TreeTypes.of("shop", First.Listing.class).schema(),
+                            page.form().tree().schema())));
             assertThat(rejection(listing, page -> page.form().root().set("note", "heavy")))
                     .isEqualTo("note row-read-only: This field has no column in the database");
             assertThat(rejection(listing, page -> addPart(page, JsonObject.of("code", JsonValue.of("V2")))))
