@@ -124,7 +124,9 @@ class PostgresDatabaseTest {
                 .hasMessageContainingAll("finds them empty", "currentSchema");
         assertThat(query(plain(settings), "SELECT current_schema()")).isEqualTo("public");
 
-        released(settings, settings.user()).migrate();
+        PostgresDatabase.open(new PostgresSettings(PostgresUrl.besideSelectedSchema(hiding.url()), hiding.user(), null))
+                .close();
+        // It is no longer new.
         PostgresDatabase.open(hiding).close();
     }
 

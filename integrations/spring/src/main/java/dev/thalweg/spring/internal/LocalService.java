@@ -87,7 +87,6 @@ final class LocalService implements Service {
     }
 
     private static EmbeddedService.Builder builder(ThalwegProperties properties, Environment environment, String key) {
-        String dataSource = environment.resolvePlaceholders("${spring.datasource.url:}");
         ThalwegProperties.Embedded embedded = properties.embedded();
         ThalwegProperties.Database database = embedded.database();
         EmbeddedService.Builder builder = EmbeddedService.builder();
@@ -113,7 +112,7 @@ final class LocalService implements Service {
         } else if (database.url().isEmpty()) {
             set("embedded.data", () -> builder.folder(Path.of(embedded.data())));
         } else {
-            set("embedded.database.url", () -> builder.postgres(PostgresUrl.inApplication(database.url(), dataSource),
+            set("embedded.database.url", () -> builder.postgres(databaseUrl(database.url(), environment),
                     orNull(database.username()), orNull(database.password())));
             ThalwegProperties.Cluster cluster = embedded.cluster();
             if (isClustered(cluster, LocalService.class.getClassLoader())) {
@@ -129,6 +128,13 @@ final class LocalService implements Service {
             }
         }
         return builder;
+    }
+
+    private static String databaseUrl(String configured, Environment environment) {
+        String own = environment.resolvePlaceholders("${spring.datasource.url:}");
+        String url = PostgresUrl.inApplication(configured, own);
+        return own.contains("currentSchema=") || environment.containsProperty("spring.datasource.hikari.schema")
+                ? PostgresUrl.besideSelectedSchema(url) : url;
     }
 
     private static void setAge(String property, Environment environment, Runnable setter) {

@@ -7,6 +7,7 @@ import dev.thalweg.service.postgres.internal.LongTransaction;
 import dev.thalweg.service.postgres.internal.Migrations;
 import dev.thalweg.service.postgres.internal.PoolUsage;
 import dev.thalweg.service.postgres.internal.PostgresAttachments;
+import dev.thalweg.service.postgres.internal.PostgresUrl;
 import dev.thalweg.service.postgres.internal.Statistics;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -127,6 +128,9 @@ public final class PostgresDatabase implements AutoCloseable {
             Schemas schemas = named.besideApplication(settings, connection).locate(connection);
             if (writing) {
                 requireSafe(connection, settings.toString());
+                if (settings.parameters().getProperty(PostgresUrl.APPLICATION_SELECTS_SCHEMA) == null) {
+                    requireNothingHidden(schemas, connection);
+                }
             } else if (!schemas.areUsed(connection)) {
                 throw new StoreException("No service has used the schema " + schemas.tables() + " of " + settings
                         + ". Check the name of the database and the parameter currentSchema.");
@@ -183,7 +187,7 @@ public final class PostgresDatabase implements AutoCloseable {
         }
         // Flyway's own lock does not cover its decision whether a schema is new.
         try (Connection lock = connections.openWithoutTimeout(); Statement statement = lock.createStatement()) {
-            checkUserName(lock);
+            warnOfUserName(lock);
             lock.setAutoCommit(false);
             statement.execute("SELECT pg_advisory_xact_lock(" + MIGRATING + ")");
             LongTransaction open = LongTransaction.keep(lock);
@@ -199,20 +203,26 @@ public final class PostgresDatabase implements AutoCloseable {
     }
 
     /* An existing installation must still start, although its application may be affected. */
-    private void checkUserName(Connection connection) throws SQLException, StoreException {
-        if (!schemas.isDefaultOfUser(connection)) {
-            return;
+    private static void requireNothingHidden(Schemas schemas, Connection connection)
+            throws SQLException, StoreException {
+        if (!schemas.areUsed(connection) && schemas.isDefaultOfUser(connection) && schemas.hasOtherTables(connection)) {
+            throw new StoreException(describeUserName(schemas) + " Or name another schema with the parameter"
+                    + " currentSchema of the service's URL.");
         }
+    }
+
+    private static String describeUserName(Schemas schemas) {
         String user = Schemas.quote(schemas.tables());
-        String problem = "The database user " + user + " has the name of the service's schema, so PostgreSQL makes that"
-                + " the user's default schema. An application that logs in as this user creates its own tables there,"
-                + " even if they exist in the schema public, and then finds them empty. ";
-        String change = "ALTER ROLE " + user + " SET search_path = public";
-        if (!schemas.areUsed(connection) && schemas.hasOtherTables(connection)) {
-            throw new StoreException(problem + "Name another schema with the parameter currentSchema of the URL, use a"
-                    + " user with another name, or run: " + change);
+        return "The database user " + user + " has the name of the service's schema, so PostgreSQL makes that the"
+                + " user's default schema. An application that logs in as this user creates its own tables there, even"
+                + " if they exist in the schema public, and then finds them empty. Use a user with another name, or run"
+                + " 'ALTER ROLE " + user + " SET search_path = public'.";
+    }
+
+    private void warnOfUserName(Connection connection) throws SQLException {
+        if (schemas.isDefaultOfUser(connection)) {
+            LOG.log(System.Logger.Level.WARNING, describeUserName(schemas));
         }
-        LOG.log(System.Logger.Level.WARNING, problem + "Use a user with another name, or run: " + change);
     }
 
     /** Returns the attachments that are in a bucket. Not API. */

@@ -22,6 +22,8 @@ import org.postgresql.PGProperty;
 public record PostgresUrl(String jdbc, @Nullable String password) {
     /** A parameter that {@link #inApplication} adds, and that the driver ignores. */
     public static final String SCHEMA_OF_APPLICATION = "schemaOfApplication";
+    /** The same for {@link #besideSelectedSchema}. */
+    public static final String APPLICATION_SELECTS_SCHEMA = "applicationSelectsSchema";
 
     private static final String JDBC = "jdbc:postgresql:";
     private static final Pattern SCHEME = Pattern.compile("(?i)jdbc:|postgres(ql)?:/");
@@ -53,6 +55,11 @@ public record PostgresUrl(String jdbc, @Nullable String password) {
         String schema = currentSchema(url);
         return schema == null ? url
                 : url + "&" + SCHEMA_OF_APPLICATION + "=" + (schema.equals(currentSchema(own)) ? "yes" : "perhaps");
+    }
+
+    /** Returns the URL of a service whose application does not use the default schema of its database user. */
+    public static String besideSelectedSchema(String url) {
+        return url + (url.contains("?") ? "&" : "?") + APPLICATION_SELECTS_SCHEMA + "=true";
     }
 
     private static @Nullable String currentSchema(String url) {
