@@ -374,6 +374,20 @@ class LateEditsTest {
     }
 
     @Test
+    void aCardThatHasArrivedInARemovedColumnIsNotMovedOnToAnotherRemovedOne() {
+        adaSaves(hers -> root(hers).add(list()));
+        bob.container.disconnect();
+        bobMakes(() -> root(bob.container).remove(1, 2));
+        bobMakes(() -> column(bob.container, 1).move(0, column(bob.container, 0), 0, 1));
+        List<JsonValue> saved = adaSaves(hers -> {
+            column(hers, 1).move(0, column(hers, 0), 0, 1);
+            root(hers).remove(2, 3);
+        });
+        bob.container.connect();
+        assertState(saved, bob.container);
+    }
+
+    @Test
     void theEditsAfterACrossedMoveAreStored() {
         bob.container.onReturnedWork(work -> {});
         bob.container.disconnect();

@@ -19,17 +19,19 @@ final class CommitEffects {
     private final Set<Node> removed = new HashSet<>();
     private final List<Node> moved = new ArrayList<>();
 
-    /* The forest must show the state before the commit. */
-    private CommitEffects(Forest forest, Commit commit, Effects effects) {
+    /* The forest must show the state before the commit. `gone` has what earlier pending commits have removed. */
+    private CommitEffects(Forest forest, Commit commit, Effects effects, Set<@Nullable Node> gone) {
         this.forest = forest;
         this.commit = commit;
         this.effects = effects;
         for (Step step : steps(commit)) {
-            Node gone = step.removes();
-            if (gone != null && forest.inDocument(gone)) {
-                removed.add(gone);
+            Node taken = step.removes();
+            if (taken != null && forest.inDocument(taken)) {
+                removed.add(taken);
             }
-            if (step.node != null && step.node != gone && forest.inDocument(step.node)) {
+            // Such a removal is not checked for a node that has left it again.
+            if (step.node != null && step.node != taken && (forest.inDocument(step.node)
+                    || step.moves() && step.node.placed() && gone.contains(step.node.climb(null, false)))) {
                 moved.add(step.node);
             }
         }
@@ -39,7 +41,7 @@ final class CommitEffects {
     static void ofReceived(Timeline timeline, Commit commit, Effects effects) {
         if (effects.isLate() && mayDestroy(commit, effects)) {
             timeline.showTrunk(timeline.end() - 1);
-            CommitEffects found = new CommitEffects(timeline.forest, commit, effects);
+            CommitEffects found = new CommitEffects(timeline.forest, commit, effects, new HashSet<>());
             timeline.showTrunk(timeline.end());
             if (!found.strands()) {
                 found.reportRemovals();
@@ -55,14 +57,16 @@ final class CommitEffects {
      */
     static void ofPending(Timeline timeline, List<Effects.Of> pending, boolean reconciled) {
         List<CommitEffects> applied = new ArrayList<>();
+        Set<@Nullable Node> gone = new HashSet<>();
         for (Effects.Of each : pending) {
             CommitEffects found = new CommitEffects(timeline.forest, TreeKernel.commitOf(each.operation()),
-                    each.effects());
+                    each.effects(), gone);
             timeline.push(found.commit, Commit.TRUNK);
             if (found.strands() || found.isTooDeep()) {
                 timeline.pop();
             } else {
                 applied.add(found);
+                gone.addAll(found.removed);
             }
         }
         // Only now is it known which nodes a later undo brings back.
