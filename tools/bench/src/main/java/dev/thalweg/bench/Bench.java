@@ -15,6 +15,7 @@ import dev.thalweg.bench.load.DatabaseBenchmark;
 import dev.thalweg.bench.load.ScaleBenchmark;
 import dev.thalweg.bench.load.ServiceBenchmark;
 import dev.thalweg.bench.load.TenantsBenchmark;
+import dev.thalweg.bench.merging.LateBenchmark;
 import dev.thalweg.bench.merging.MergingBenchmark;
 import dev.thalweg.bench.page.PageBenchmark;
 import dev.thalweg.bench.peers.PeersBenchmark;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Command;
     TypistsBenchmark.class, ClientBenchmark.class, FirstEditBenchmark.class, AttachmentsBenchmark.class,
     OldDocumentsBenchmark.class, WordBenchmark.class, ContractBenchmark.class, ReturnBenchmark.class,
     StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class, MergingBenchmark.class,
+    LateBenchmark.class,
     ServiceBenchmark.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class, TenantsBenchmark.class,

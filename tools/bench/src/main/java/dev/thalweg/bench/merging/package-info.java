@@ -1,4 +1,4 @@
-/** Counts the words that merging loses, doubles or moves. The program is in {@code tools/bench/peers/merging}. */
+/** Counts the words and values that merging loses. The programs are in {@code tools/bench/peers}. */
 @NullMarked
 package dev.thalweg.bench.merging;
 

@@ -1,0 +1,9 @@
+declare module "ws" {
+    export class WebSocket {
+        static readonly OPEN: number;
+        constructor(url: string);
+        readonly readyState: number;
+        send(data: string): void;
+        emit(event: string, ...details: unknown[]): boolean;
+    }
+}
