@@ -136,7 +136,7 @@ class DemoTabsIT {
         assertThat(step("A accepted a suggestion")).isVisible();
         assertThat(step("B moved “Fill bags” to Done")).isVisible();
         assertThat(step("A commented “Two metres”")).isVisible();
-        step("A wrote “race”").locator("button").click();
+        step("A wrote “race”").getByLabel("Restore the version after this change").click();
         tab.locator(".thalweg-period .thalweg-primary").click();
         assertThat(step("A restored an earlier version")).isVisible();
         converges();
