@@ -12,7 +12,7 @@ const { clearStore, InsecureTokenProvider, SharedClaims, SharedCounter, SharedSt
     pathToFileURL(resolve(module))
 );
 const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
-const tokenProvider = new InsecureTokenProvider("12345", "Ada");
+const tokenProvider = new InsecureTokenProvider("12345", { id: "ada", name: "Ada" });
 const online = new ThalwegClient({ url, tokenProvider, webSocket });
 const noNetwork = { fetchToken: () => Promise.reject(new Error("no network")) };
 const offline = new ThalwegClient({ url, tokenProvider: noNetwork, webSocket });
@@ -73,10 +73,10 @@ console.log("damaged");
 
 const drafts = { store: join(folder, "drafts") };
 await (await online.open(id, schema, drafts)).close();
-const refusing = (status) => new ThalwegClient({
+const refusing = (status, userId) => new ThalwegClient({
     url,
     webSocket,
-    tokenProvider: { fetchToken: () => Promise.reject(Object.assign(new Error("refused"), { status, retryable: false })) },
+    tokenProvider: { fetchToken: () => Promise.reject(Object.assign(new Error("refused"), { status, retryable: false, userId })) },
 });
 async function draft(text) {
     const document = await offline.open(id, schema, drafts);
@@ -86,7 +86,7 @@ async function draft(text) {
     return document;
 }
 async function refused(status) {
-    const document = await refusing(status).open(id, schema, drafts);
+    const document = await refusing(status, "ada").open(id, schema, drafts);
     const texts = [];
     document.onUnsentWork((work) => texts.push(work.document.initialObjects.notes.getText()));
     await assert.rejects(document.synced(), { status });
@@ -94,6 +94,7 @@ async function refused(status) {
     return texts;
 }
 await (await draft("kept ")).close();
+await assert.rejects(refusing(401).open(id, schema, drafts), { status: 401 });
 assert.deepEqual(await refused(401), []);
 const loggedIn = await online.open(id, schema, drafts);
 await loggedIn.synced();
