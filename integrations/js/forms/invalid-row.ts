@@ -47,7 +47,8 @@ export class InvalidRow {
     /** Ends the state if anybody may have corrected the row. If that is wrong, the next rejection begins it again. */
     check(): void {
         const isChanged = ([field, context]: [Field, string]) => field.context() !== context;
-        if (this.#watched.size > 0 && !this.container.dirty && !this.container.disposed && (this.#mayBeCorrected || [...this.#watched].some(isChanged))) {
+        const { container } = this;
+        if (this.#watched.size > 0 && !container.disposed && !container.dirty && !container.readOnly && (this.#mayBeCorrected || [...this.#watched].some(isChanged))) {
             this.#watched.forEach((_, field) => this.fields.has(field) && field.markInvalid(undefined));
             this.#watched.clear();
             this.#mayBeCorrected = false;
@@ -60,7 +61,7 @@ export class InvalidRow {
         const waiting = [...this.fields].filter((field) => field.waitsForRow);
         const [texts, values] = [waiting.filter(({ string }) => string !== undefined), waiting.filter(({ string }) => string === undefined)];
         // Several of them can be corrections, which succeed only together.
-        if (values.length > 0 && !container.readOnly) {
+        if (values.length > 0) {
             container.edit(() => values.forEach((field) => field.finish()));
         }
         texts.forEach((field) => field.finish());

@@ -25,7 +25,7 @@ function findIn({ initialObjects }: Container, { name, scope }: Field): { readon
             // Without an identifier, a row cannot be found again.
             path[depth] = Array.isArray(value) ? value.findIndex((row) => isNode(row) && Object.values(row).includes(stable[depth])) : -1;
         }
-        value = isNode(value) ? (value instanceof Map ? value.get(key) : Reflect.get(value, path[depth]!)) : undefined;
+        value = !isNode(value) ? undefined : typeof value.get === "function" ? value.get(key) : Reflect.get(value, path[depth]!);
     }
     return { value: snapshot(value), path };
 }
@@ -35,6 +35,7 @@ export class LateWrites {
     #work: readonly ReturnedWork[] = [];
     /* The edits whose values are back in their controls. */
     readonly #returned = new Set<string>();
+    #isScheduled = false;
 
     /**
      * @param fields the bound ones
@@ -56,8 +57,12 @@ export class LateWrites {
 
     /** Gives the values to the fields that are bound by the end of this turn. */
     offerSoon(): void {
-        if (this.#work.length > 0) {
-            queueMicrotask(() => this.#work.forEach((work) => this.#offer(work)));
+        if (this.#work.length > 0 && !this.#isScheduled) {
+            this.#isScheduled = true;
+            queueMicrotask(() => {
+                this.#isScheduled = false;
+                this.#work.forEach((work) => this.#offer(work));
+            });
         }
     }
 

@@ -197,7 +197,8 @@ function choiceFor(value: unknown, choices: readonly string[], type: string | un
 export function textFor(controls: readonly Control[], slot: Slot): string {
     const first = controls.find(isChoice);
     if (!first) {
-        return textOf(controls[0], slot);
+        const value = slot.get();
+        return Array.isArray(value) ? value.join("\n") : textOf(controls[0], slot);
     }
     if (isList(controls, slot)) {
         return elementsOf(controls, slot).flatMap(({ choice }) => choice ?? []).join("\n");
