@@ -88,7 +88,7 @@ export class KeptCells {
         return from < to && (cell !== "" || block.closed && !hasLostEnd) ? [{ cell, marker: { insert: MARKER, attributes: withoutTags(block.marker) }, from, to, hasLostEnd }] : [];
     }
 
-    /** Undoes a step, or with `again` redoes one. Returns whether there was one. */
+    /** Undoes a step, or with `again` redoes one. Returns whether that had an effect. */
     revert(again: boolean): boolean {
         const { binding } = this;
         const { remainders, inserted } = this.#reverting = { remainders: [] as Remainder[], inserted: new Set<string>() };

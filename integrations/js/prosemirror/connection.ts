@@ -126,7 +126,7 @@ export class Connection {
         return { units, tagged: taggedUnits(region, units, this.binding.text.contents(region.start.offset, region.end.offset) as Span[]) };
     }
 
-    /** Undoes a step, or with `again` redoes one. Returns whether there was one. */
+    /** Undoes a step, or with `again` redoes one. Returns whether that had an effect. */
     revert(again: boolean): boolean {
         // Otherwise the changes of others would count as a part of the step.
         this.binding.showBatch();
