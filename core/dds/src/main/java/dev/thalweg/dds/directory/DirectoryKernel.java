@@ -274,9 +274,12 @@ final class DirectoryKernel
 
     private static void describeRemoval(@Nullable DirectoryNode node, Effects effects) {
         if (node != null) {
-            effects.removes(node.path, JsonObject.EMPTY);
             node.values.sequenced().forEach((key, value) -> effects.removes(node.path + KEY + key, value));
-            node.children.values().forEach(child -> describeRemoval(child, effects));
+            // The directory itself does not count: its user has seen one of that name.
+            node.children.values().forEach(child -> {
+                effects.removes(child.path, JsonObject.EMPTY);
+                describeRemoval(child, effects);
+            });
         }
     }
 
