@@ -43,7 +43,7 @@ bob.session.onReadOnlyChanged((readOnly) => changes.notes.push(readOnly));
 bob.board.onReadOnlyChanged(() => changes.board.push("removed"))();
 assert.deepEqual([bob.readOnlyAtFirst, bob.session.readOnly], [true, true]);
 assert.throws(() => bob.board.initialObjects.map.set("title", "mine"), /read-only/);
-const grown = { initialObjects: { more: SharedMap } };
+const grown = { initialObjects: { map: SharedMap, more: SharedMap } };
 const viewed = await new ThalwegClient(bob.own).open("board", grown);
 const { more } = viewed.initialObjects;
 assert.equal(more.size, 0);

@@ -124,7 +124,7 @@ class SpringRecordsIT {
             cy.disconnect();
             type(cy, "note");
             type(cy, "height");
-            cy.edit(page -> page.comments().add(Target.of("form", "", "weight"), "", new Author("cy", "Cy"), "Net?"));
+            cy.edit(page -> page.comments().add(Target.of("form", "", "weight"), "", new Author("cy", "cy"), "Net?"));
             for (Instance instance : instances) {
                 deploy(release, instance);
                 // Both instances are asked for tokens, and so try to give the tree their record.

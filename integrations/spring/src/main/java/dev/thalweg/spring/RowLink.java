@@ -223,11 +223,10 @@ public final class RowLink {
      * Lets edits delete the rows of some lists. To delete a row that has children, their list must allow it, too.
      *
      * <p>A deletion follows the cascades of the entities and tables, also to children that the record lacks. H2 cannot
-     * protect a child that another transaction is inserting at that moment. A deletion that was made offline includes
-     * the children that were added since. Undo inserts a row with a new key, and with defaults in its unmapped columns.
+     * protect a child that another transaction is inserting at that moment. Undo inserts a row with a new key, and with
+     * defaults in its unmapped columns.
      *
-     * <p>If the entity has subclasses, undo restores the row's class, which the instance remembers for the link's latest
-     * 10,000 deletions. After a restart, or on another instance, such an undo is rejected.
+     * <p>A restore deletes the rows that were added since its version, unless they have data that the record lacks.
      */
     public RowLink allowDeleting(String... paths) {
         return with(copy -> copy.deletable.addAll(List.of(paths)));
@@ -287,7 +286,8 @@ public final class RowLink {
      * Limits each tenant to the JPA entities that have its id in an attribute. An application with a
      * {@link TenantResolver} needs this option or {@link #tenantScope}.
      *
-     * <p>New children get the root's value, such as its {@code organization}, if they have that attribute. The check of
+     * <p>New children get the root's value, such as its {@code organization}, if they have that attribute. A reference
+     * is rejected if its entity has that attribute with another tenant. For other entities, the check of
      * {@link #allowReference} must compare the tenant itself, with {@code write.tenantId()}.
      *
      * @param attribute of the root entity, such as {@code tenant} or {@code organization.id}
