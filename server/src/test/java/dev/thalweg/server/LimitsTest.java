@@ -204,12 +204,13 @@ class LimitsTest {
     }
 
     @Test
-    void anIdleWriterLeavesTheQuorumAndMayReconnect() throws Exception {
+    void aWriterThatLagsBehindAnEditLeavesTheQuorum() throws Exception {
         try (TestServer server = TestServer.start(
                 ResourceLimits.DEFAULT.with(Limit.WRITER_IDLE_TIME, 100).with(Limit.DOCUMENT_IDLE_TIME, 30_000))) {
             String id = server.create();
-            try (RawClient a = RawClient.write(server, id)) {
-                JsonObject leave = a.op(op -> isType(op, "leave"));
+            try (RawClient a = RawClient.write(server, id); RawClient b = RawClient.write(server, id)) {
+                b.submit(2, "edit");
+                JsonObject leave = a.op(op -> isType(op, "leave") && op.toJson().contains(a.clientId()));
                 assertThat(leave.string("data")).isEqualTo("\"" + a.clientId() + "\"");
                 a.submit(2, "late");
                 assertThat(a.nack().string("message")).isEqualTo("Nonexistent client");
