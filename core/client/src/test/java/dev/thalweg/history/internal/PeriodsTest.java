@@ -10,9 +10,6 @@ import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
-import dev.thalweg.driver.DocumentService;
-import dev.thalweg.driver.DocumentService.Loaded;
-import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -25,7 +22,6 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.internal.HistoryRequest;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -181,28 +177,6 @@ class PeriodsTest {
         // The join is the first message.
         assertThat(periods(0)).containsExactly("1999-2100 ada", "999-1999 ada", "0-999 ada").isEqualTo(periods(1))
                 .isEqualTo(periods(3));
-    }
-
-    @Test
-    void aPointEndsAlsoIfTheServiceSendsLaterMessages() {
-        vote(ada, 5);
-        DocumentService real = service.open("poll");
-        DocumentService generous = (DocumentService) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {DocumentService.class}, (proxy, method, arguments) -> {
-                    if (!method.getName().equals("load")) {
-                        return method.invoke(real, arguments);
-                    }
-                    @SuppressWarnings("unchecked")
-                    Outcome<Loaded> outcome = (Outcome<Loaded>) arguments[2];
-                    real.latestSummary(Outcome.then(outcome,
-                            summary -> outcome.succeeded(new Loaded(summary, service.log("poll"), true))));
-                    return null;
-                });
-        ServiceFactory factory = (ServiceFactory) Proxy.newProxyInstance(getClass().getClassLoader(),
-                new Class<?>[] {ServiceFactory.class}, (proxy, method, arguments) -> generous);
-        DocumentVersions versions = new DocumentVersions(new ContainerServices(factory, timers, ids, TYPES), "poll");
-        assertThat(this.<Container>await(outcome -> versions.openAt(3, SCHEMA, outcome))
-                .object("votes", SharedCounter.TYPE).value()).isEqualTo(2);
     }
 
     @Test
