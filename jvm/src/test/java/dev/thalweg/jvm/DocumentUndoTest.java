@@ -152,9 +152,11 @@ class DocumentUndoTest {
     }
 
     @Test
-    void withoutTheOptionUndoCoversTheInitialObjects() {
+    void withoutTheOptionUndoAlsoCoversTheStringsBehindHandles() {
+        ben.edit(board -> board.add("Oil"));
         ben.edit(board -> board.text(0).insertText(0, "1. "));
-        assertThat(ben.undo()).isFalse();
+        assertThat(ben.undo()).isTrue();
+        assertTexts(TEXT, "Oil");
     }
 
     private static void type(CollaborativeText text, String typed, String origin) {

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data structures of a document that are reached through handles, for example a string for each card of a tree.
  *
- * <p>The subscribers of a document are notified of their changes. Its undo includes them only with
- * {@link DocumentType#undoAll}.
+ * <p>The subscribers of a document are notified of their changes, and its undo includes them.
  *
  * @see DocumentType.Parts#objects
  */

@@ -147,9 +147,8 @@ public final class DocumentType<T> {
     }
 
     /**
-     * Returns a copy with which the undo of a document covers all its data structures, also those that are created later
-     * or reached through handles, and {@linkplain UndoRedoStackManager#trackWithEditors the editors of its strings}.
-     * Otherwise it covers the initial objects.
+     * Returns a copy with which the undo managers of {@linkplain UndoRedoStackManager#trackWithEditors editors} use the
+     * steps of the document, so that they also undo other edits.
      */
     public DocumentType<T> undoAll() {
         return new DocumentType<>(schema, declared, comments, view, true);
@@ -162,11 +161,7 @@ public final class DocumentType<T> {
      */
     public UndoRedoStackManager recordEdits(Container container) {
         UndoRedoStackManager manager = new UndoRedoStackManager(container);
-        if (undoAll) {
-            Subscription unused = container.observeObjects(object -> track(manager, object));
-        } else {
-            container.initialObjects().values().forEach(object -> track(manager, object));
-        }
+        Subscription unused = container.observeObjects(object -> track(manager, object));
         return manager;
     }
 
