@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ class RandomEditsDuringRestoresTest {
     private final InMemoryService service = ThalwegClient.inMemory();
     private final List<SharedDocument<Plan>> editors = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
+    private final List<String> rejections = new CopyOnWriteArrayList<>();
     private final Random random = new Random(0);
     private char nextLetter = '\u4E00';
 
@@ -78,6 +80,7 @@ class RandomEditsDuringRestoresTest {
         for (String user : USERS) {
             editors.add(get(service.client(user).open("plan", Plan.TYPE, this::initialize)));
             editors.getLast().onReturnedWork(work -> {});
+            editors.getLast().onRejectedEdit(edit -> rejections.add(edit.code()));
         }
         List<Integer> points = new ArrayList<>(List.of(0));
         for (int round = 0; round < 8; round++) {
@@ -127,8 +130,10 @@ class RandomEditsDuringRestoresTest {
     }
 
     private int synchronize() {
-        editors.forEach(editor -> get(editor.synced()));
+        // The removal of a row in which another user has written is returned, which fails a call that waits.
+        editors.forEach(editor -> get(editor.synced().exceptionallyCompose(rejected -> editor.synced())));
         get(service.settled());
+        assertThat(rejections).isSubsetOf("late-removal");
         steps.add("#" + editors.getFirst().sequenceNumber() + " "
                 + editors.getFirst().read(plan -> shown(plan.tasks)));
         return editors.getFirst().sequenceNumber();
