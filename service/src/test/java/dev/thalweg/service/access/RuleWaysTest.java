@@ -322,6 +322,8 @@ class RuleWaysTest {
     private static Attempt document(Consumer<SharedDocument<Form>> use) {
         return id -> {
             try (SharedDocument<Form> document = join(client.openExisting(id, TYPE))) {
+                // Without a listener, closing would report the rejection.
+                document.onRejectedEdit(rejected -> {});
                 use.accept(document);
                 rejection(id);
             }
