@@ -1,14 +1,14 @@
 package dev.thalweg.testkit.schema;
 
+import static dev.thalweg.testkit.schema.JsonType.object;
+import static dev.thalweg.testkit.schema.JsonType.optional;
+import static dev.thalweg.testkit.schema.JsonType.ref;
+import static dev.thalweg.testkit.schema.JsonType.required;
 import static dev.thalweg.testkit.schema.JsonType.Simple.ANY;
 import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
 import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
-import static dev.thalweg.testkit.schema.JsonType.object;
-import static dev.thalweg.testkit.schema.JsonType.optional;
-import static dev.thalweg.testkit.schema.JsonType.ref;
-import static dev.thalweg.testkit.schema.JsonType.required;
 
 import dev.thalweg.testkit.schema.JsonType.Member;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 import static dev.thalweg.testkit.schema.JsonType.ref;
+import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 
 import dev.thalweg.testkit.schema.JsonType.Simple;
 import dev.thalweg.testkit.schema.Route.Access;
