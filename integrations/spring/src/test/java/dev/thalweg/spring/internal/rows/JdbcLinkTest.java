@@ -362,8 +362,11 @@ class JdbcLinkTest {
                         () -> RowLink.of("customer-", typeOf(Later.class), Later.class, Integer.class, rows))
                 .run(context -> assertThat(open.apply(context).read(tree -> tree.root().value()).mail())
                         .isEqualTo("a@example.org"));
-        linked.withPropertyValues(stored).run(context -> assertThat(
-                rejection(open.apply(context), tree -> tree.root().set("mail", "b"))).startsWith("mail row-read-only"));
+        linked.withPropertyValues(stored).run(context -> assertThat(rejection(open.apply(context), tree -> {
+            // The roll-back has removed the field.
+            tree.upgradeSchema();
+            tree.root().set("mail", "b");
+        })).startsWith("mail row-read-only"));
     }
 
     @Test
