@@ -96,7 +96,7 @@ final class DocumentRights {
         return inTenant;
     }
 
-    /* Whoever has shared an unused id must not pass its guests to the document of another user. */
+    /* A user who has shared an unused id must not pass its guests to the document of another user. */
     private static boolean isClaimedByOther(Known known, String userId) {
         return known.incarnation() == FUTURE && known.creator() != null && !known.creator().equals(userId);
     }
