@@ -27,6 +27,8 @@ final class SpanTree {
     static final int INSERTED = 2;
     static final int EVER_DELETED = 1;
 
+    /** The most units that {@link #isolate} leaves in one of the next spans. */
+    private static final int MAX_REST = 1024;
     /** Arrays more than this many times larger than needed are shrunk. */
     private static final int MAX_EXCESS = 4;
 
@@ -267,6 +269,11 @@ final class SpanTree {
 
     /** Splits spans so that {@code units} units from the cursor on are one span, and moves the cursor to its start. */
     void isolate(int units) {
+        // A long rest would move with each split of its leaf, which records the new leaf of each of its units.
+        while (id[at] < PLACEHOLDER && length[at] - offset - units > MAX_REST) {
+            makeRoom(1);
+            split(length[at] - MAX_REST);
+        }
         int pieces = (offset > 0 ? 1 : 0) + (offset + units < length[at] ? 1 : 0);
         if (pieces == 0) {
             return;
