@@ -159,7 +159,7 @@ class SpringRecordsIT {
         }
         assertThat(get(connect("dee").changes(PRODUCT, 0, dee.sequenceNumber()))).flatExtracting(edit -> edit.changes())
                 .filteredOn(change -> change.kind() == Change.Kind.SCHEMA)
-                .as("the added field, the changed type and its roll-back").hasSize(3);
+                .as("the added field, the changed type, and the roll-backs of both").hasSize(4);
     }
 
     private void checkValues() throws Exception {
