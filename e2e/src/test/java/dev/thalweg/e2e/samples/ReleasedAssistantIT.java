@@ -48,7 +48,7 @@ class ReleasedAssistantIT {
             ada.waitForDownload(() -> ada.getByText("Download redline").click()).saveAs(redline);
             assertThat(CustomerFile.read(redline)).contains("Form of the owner", "Basel", "Ask the owner")
                     .doesNotContain("could go");
-            ada.locator("#file").setInputFiles(redline);
+            ada.waitForFileChooser(() -> ada.locator("#answer").click()).setFiles(redline);
             assertThat(ada.locator("#report")).containsText("New suggestions: 0. New comments: 0.");
             ada.navigate("about:blank");
         }
