@@ -69,19 +69,20 @@ class ReleasedCustomersIT {
             Page ada = logIn(address);
             assertThat(control(ada, "Trade")).isChecked();
             assertThat(control(ada, "Direct debit")).isChecked();
-            assertThat(control(ada, "Notes")).hasValue("Call Mina\nabout the <invoice>");
+            Locator notes = ada.locator("textarea[name=notes]");
+            assertThat(notes).hasValue("Call Mina\nabout the <invoice>");
 
             control(ada, "Trade").uncheck();
             control(ada, "Charity").check();
             // The hook adds up the labels that the table has.
             assertThat(ada.locator("output[name=discount]")).hasText("12");
-            control(ada, "Notes").press("Control+End");
-            control(ada, "Notes").pressSequentially(" today");
+            notes.press("Control+End");
+            notes.pressSequentially(" today");
             awaitSaved(ada);
             Page list = ada.context().newPage();
             list.navigate(address);
             button(list, "Run the nightly job").click();
-            assertThat(control(ada, "Notes")).hasValue("Late fee charged.\nCall Mina\nabout the <invoice> today");
+            assertThat(notes).hasValue("Late fee charged.\nCall Mina\nabout the <invoice> today");
             ada.navigate("about:blank");
         }
     }
