@@ -25,9 +25,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -127,7 +127,7 @@ class CustomersDescriptionIT {
     private static void addPictures(Page ada, Page bob) throws IOException {
         text(ada).press("ControlOrMeta+End");
         upload(ada, "script.svg", "<svg onload='steal()'/>".getBytes(StandardCharsets.UTF_8), "format is not accepted");
-        upload(ada, "large.png", Arrays.copyOf(picture(), 6_000_000), "too large");
+        upload(ada, "large.png", noise(), "too large");
         upload(ada, "map.png", picture(), "");
         assertThat(text(bob).locator("img[src^='/customers/1/pictures/']")).hasJSProperty("naturalWidth", 120);
         awaitSaved(ada);
@@ -144,8 +144,19 @@ class CustomersDescriptionIT {
     }
 
     private static byte[] picture() throws IOException {
+        return png(new BufferedImage(120, 40, BufferedImage.TYPE_INT_RGB));
+    }
+
+    /* The editor removes padding with the metadata, so the pixels must fill the 6 MB. */
+    private static byte[] noise() throws IOException {
+        BufferedImage image = new BufferedImage(2000, 1000, BufferedImage.TYPE_INT_RGB);
+        image.setRGB(0, 0, 2000, 1000, new Random(1).ints(2_000_000).toArray(), 0, 2000);
+        return png(image);
+    }
+
+    private static byte[] png(BufferedImage image) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        ImageIO.write(new BufferedImage(120, 40, BufferedImage.TYPE_INT_RGB), "png", bytes);
+        ImageIO.write(image, "png", bytes);
         return bytes.toByteArray();
     }
 
