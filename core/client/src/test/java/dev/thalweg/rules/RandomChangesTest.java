@@ -159,7 +159,9 @@ class RandomChangesTest {
 
     /* If the card is in the document, its current path must be reported; after its return, the last one is, too. */
     private static void description(Edit<Board> edit, Change change) {
-        String written = ((JsonString) ((JsonObject) change.after()).get("text")).value();
+        // An undo removes the text again.
+        JsonValue segment = change.after() == null ? change.before() : change.after();
+        String written = ((JsonString) ((JsonObject) segment).get("text")).value();
         Handle handle = new Handle(written.substring(0, written.indexOf(';')));
         for (String name : List.of("open", "done")) {
             for (TreeNode card : edit.after().list(name).children()) {
