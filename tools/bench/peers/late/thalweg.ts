@@ -116,7 +116,7 @@ class Document implements Replica {
     }
 
     #text(handle: unknown): SharedString {
-        return (this.#container.resolve(handle as Handle) as { object: SharedString }).object;
+        return (this.#container.resolve(handle as Handle) as unknown as { object: SharedString }).object;
     }
 
     #words(handle: unknown): string[] {
