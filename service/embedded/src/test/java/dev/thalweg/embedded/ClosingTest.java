@@ -69,16 +69,19 @@ class ClosingTest {
 
     @Test
     void aSecondCallWaitsUnlessTheFirstWaitsForItsThread() throws Exception {
+        CompletableFuture<Void> called = new CompletableFuture<>();
         CompletableFuture<Void> released = new CompletableFuture<>();
         CompletableFuture<Void> listenerReturned = new CompletableFuture<>();
         try (EmbeddedService service = builder().inMemory().start()) {
             SharedDocument<SharedMap> plan = get(service.client("backend").open("plan"));
             service.onEdit(edits -> {
+                called.complete(null);
                 get(released);
                 close(service);
                 listenerReturned.complete(null);
             });
             set(plan, "ropes");
+            get(called);
             Thread.ofPlatform().start(() -> close(service));
             await().atMost(Duration.ofMinutes(1)).until(() -> !service.health().up());
             plan.edit(map -> close(service));
