@@ -26,9 +26,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -51,7 +49,6 @@ class ReleasedRebuildTest {
     /* The last point of that document before its record changed. */
     private static final int BEFORE_REBUILD = 5;
 
-    private final Instant started = Instant.now();
     private ReleasedApplication application;
     private ThalwegClient client;
 
@@ -131,10 +128,8 @@ class ReleasedRebuildTest {
     @Order(1) // Another test edits the document, after which the service may write an ordinary summary.
     void summariesWithoutEditsAreNoVersions() throws Exception {
         assertThat(latestSummary("other").body()).contains("Thalweg (no edits)");
-        // On a slow machine, this build adds a summary before the versions are read.
-        assertThat(result(client.versions("article-viewed")))
-                .filteredOn(version -> Objects.requireNonNull(version.time()).isBefore(started))
-                .as("the new document, and the summary of its edits").hasSize(2);
+        assertThat(result(client.versions("article-viewed"))).as("the new document, and the summary of its edits")
+                .hasSize(2);
     }
 
     @Test
