@@ -311,8 +311,11 @@ final class HttpFront {
                 return;
             }
             // The manual is an optional part of the demo's site. This page opens it, or says how to get it.
-            if (request.path().equals(List.of("docs")) && pages.find(List.of("docs.html"), false) != null) {
-                exchange.response().putHeader("location", folder ? "../docs.html" : "docs.html");
+            List<String> segments = request.path();
+            if (segments.indexOf("docs") == 0 && !segments.getLast().contains(".")
+                    && pages.find(List.of("docs.html"), false) != null) {
+                exchange.response().putHeader("location",
+                        "../".repeat(segments.size() - (folder ? 0 : 1)) + "docs.html");
                 exchange.end(302);
                 return;
             }

@@ -52,7 +52,10 @@ public final class StaticPages {
         this.directory = directory;
     }
 
-    /** Returns the file at a path, or null. A path that ends with a slash refers to {@code index.html}. */
+    /**
+     * Returns the file at a path, or null. A path that ends with a slash refers to {@code index.html}, and a name without
+     * an extension also to the page with that name.
+     */
     public @Nullable Page find(List<String> segments, boolean folder) throws IOException {
         for (String segment : segments) {
             // Dots could lead out of the site; the other characters have special meanings in some file systems.
@@ -65,6 +68,11 @@ public final class StaticPages {
         if (segments.isEmpty() || folder) {
             name = name.isEmpty() ? "index.html" : name + "/index.html";
         }
+        Page page = find(name);
+        return page == null && name.lastIndexOf('.') <= name.lastIndexOf('/') ? find(name + ".html") : page;
+    }
+
+    private @Nullable Page find(String name) throws IOException {
         return directory == null ? fromClassPath(name) : fromDirectory(directory, name);
     }
 
@@ -105,13 +113,13 @@ public final class StaticPages {
 
     private static Page page(String name, byte[] bytes) {
         String extension = name.substring(name.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
-        return new Page(TYPES.getOrDefault(extension, "application/octet-stream"), "\"" + digest(bytes) + "\"",
-                Buffer.buffer(bytes));
+        return new Page(TYPES.getOrDefault(extension, "application/octet-stream"), tag(bytes), Buffer.buffer(bytes));
     }
 
-    private static String digest(byte[] bytes) {
+    /** Returns the entity tag of a page, with its quotes. */
+    public static String tag(byte[] bytes) {
         try {
-            return Hex.encode(MessageDigest.getInstance("SHA-256").digest(bytes)).substring(0, 32);
+            return "\"" + Hex.encode(MessageDigest.getInstance("SHA-256").digest(bytes)).substring(0, 32) + "\"";
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }

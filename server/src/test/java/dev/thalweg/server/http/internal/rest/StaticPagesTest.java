@@ -51,11 +51,18 @@ class StaticPagesTest {
             HttpRequest manual = HttpRequest.newBuilder(server.uri("/docs/")).build();
             assertThat(browser.send(manual, BodyHandlers.ofString()).statusCode()).isEqualTo(404);
             write("docs.html", "explanation");
-            for (HttpRequest request : List.of(manual, HttpRequest.newBuilder(server.uri("/docs")).build())) {
+            for (String path : List.of("/docs/", "/docs", "/docs/forms", "/docs/data/tree", "/docs/data/")) {
+                HttpRequest request = HttpRequest.newBuilder(server.uri(path)).build();
                 assertThat(browser.send(request, BodyHandlers.ofString()).body()).isEqualTo("explanation");
             }
             write("docs/index.html", "manual");
             assertThat(browser.send(manual, BodyHandlers.ofString()).body()).isEqualTo("manual");
+            write("docs/forms.html", "forms");
+            assertThat(browser.send(HttpRequest.newBuilder(server.uri("/docs/forms")).build(), BodyHandlers.ofString())
+                    .body()).isEqualTo("forms");
+            // The page that explains it asks for files, and must learn that they are missing.
+            assertThat(browser.send(HttpRequest.newBuilder(server.uri("/docs/none.html")).build(),
+                    BodyHandlers.ofString()).statusCode()).isEqualTo(404);
         }
     }
 
