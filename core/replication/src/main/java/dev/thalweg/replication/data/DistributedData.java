@@ -387,7 +387,8 @@ public final class DistributedData {
     public <S extends Lattice<S>> void update(Key<S> key, Change<S> change, Consistency consistency,
             double timeoutMillis, Outcome<WriteReply> outcome) {
         requireOpen();
-        Entry<S> entry = store.get(known(key));
+        deletes.beforeUpdate(known(key));
+        Entry<S> entry = store.get(key);
         S state = entry == null || entry.state == null ? key.type().bottom() : entry.state;
         int epoch = entry == null ? 0 : entry.epochOfWrites();
         S delta = change.delta(state, replica);
@@ -403,8 +404,8 @@ public final class DistributedData {
     /**
      * Deletes a key, including writes that other nodes make before they receive the deletion. A later write starts with
      * an empty value. With several nodes, this reads the key from them, so it also deletes what only they have. After
-     * a timeout, a value that only the missing nodes have may remain. Writes before the reply can be deleted with a value
-     * that this node had not seen.
+     * a timeout, a value that only the missing nodes have may remain. Until the reply, the writes of other nodes are
+     * concurrent with the deletion.
      */
     public void delete(Key<?> key, Consistency consistency, double timeoutMillis, Outcome<WriteReply> outcome) {
         requireOpen();

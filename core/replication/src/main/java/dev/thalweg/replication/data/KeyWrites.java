@@ -26,6 +26,11 @@ final class KeyWrites<S extends Lattice<S>> {
         epoch = write.epoch;
     }
 
+    /** Returns whether there was no update since the last deletion. */
+    boolean isEmpty() {
+        return delta == null;
+    }
+
     /** Returns whether the key was never deleted, as far as the writes knew. */
     boolean isFirstEpoch() {
         return epoch == 0;

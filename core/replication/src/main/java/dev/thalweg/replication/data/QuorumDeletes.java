@@ -31,6 +31,14 @@ final class QuorumDeletes {
         later.getOrDefault(write.key.name(), List.of()).forEach(writes -> writes.add(write));
     }
 
+    /** Ends the present epoch before the first update after a waiting deletion, which would otherwise delete both. */
+    <S extends Lattice<S>> void beforeUpdate(Key<S> key) {
+        if (later.getOrDefault(key.name(), List.of()).stream().anyMatch(KeyWrites::isEmpty)) {
+            Entry<S> entry = store.get(key);
+            calls.write((entry == null ? Entry.living(key, 0, key.type().bottom()) : entry).deletion());
+        }
+    }
+
     /**
      * Deletes the local entry, and asks the other nodes for the key. If they have a later epoch, that is deleted, too.
      *

@@ -143,6 +143,26 @@ class RestartedStoreTest {
     }
 
     @Test
+    void aWriteThatFollowsTheDeletionOfAnUnknownKeyStays() {
+        for (boolean arrivesFirst : List.of(false, true)) {
+            Key<PNCounter> key = COUNTS.key("arrives first " + arrivesFirst);
+            network.kill("c");
+            add("a", key, 5);
+            network.run(100);
+            network.cut(Set.of("b"));
+            RecordedOutcome<WriteReply> reply = new RecordedOutcome<>();
+            restart("c").delete(key, Consistency.all(), 9000, reply);
+            if (arrivesFirst) {
+                network.run(100);
+            }
+            assertThat(nodes.get("c").get(key) != null).isEqualTo(arrivesFirst);
+            add("c", key, 1);
+            assertAllHave(key, 1.0);
+            assertThat(reply.get()).isEqualTo(new WriteReply.Written(NODES));
+        }
+    }
+
+    @Test
     void aDeletionWithoutAQuorumTimesOut() {
         network.cut(Set.of("c"));
         RecordedOutcome<WriteReply> reply = new RecordedOutcome<>();
