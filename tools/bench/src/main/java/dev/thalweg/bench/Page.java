@@ -4,12 +4,10 @@ import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 
 /**
  * Writes results into a Markdown page, between {@code <!-- name:begin -->} and {@code <!-- name:end -->}, with the
- * command that measured them, the date, and the machine.
+ * command that measured them and the machine.
  */
 public final class Page {
     private Page() {}
@@ -31,8 +29,8 @@ public final class Page {
         if (from < 0 || to < from) {
             throw new IOException(page + " has no section between " + begin + " and " + end);
         }
-        String section = begin + "\nMade by `" + command + "` on " + LocalDate.now(ZoneOffset.UTC) + ", "
-                + machine() + ".\n\n" + body.strip() + "\n";
+        String section = begin + "\nMade by `" + command + "` on " + machine() + ".\n\n"
+                + body.strip() + "\n";
         Files.writeString(page, text.substring(0, from) + section + text.substring(to));
     }
 
