@@ -157,6 +157,7 @@ public final class ThalwegServer implements AutoCloseable {
         authority = accounts == null ? inJournal : accounts;
         DocumentIndex index = new DocumentIndex(store, opened.getLast());
         authority.started(index);
+        sync.onCreating(authority::creatingLocalFirst);
         SyncHost host = settings.localFirst().apply(sync);
         localFirst = host;
         ServerSettings complete = settings.withLocalFirst(local -> host)

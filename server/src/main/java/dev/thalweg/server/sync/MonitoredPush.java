@@ -7,15 +7,22 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.sync.internal.PushObserver;
 import java.time.Instant;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Reports the pushes of a user to the monitor of a service.
  *
  * @param user empty if a node of an earlier release has forwarded them
+ * @param creating is called for the push that creates the document
  */
-record MonitoredPush(ServerMonitor monitor, DocumentKey key, String user) implements PushObserver {
+record MonitoredPush(ServerMonitor monitor, DocumentKey key, String user, BiConsumer<DocumentKey, String> creating)
+        implements
+            PushObserver {
     @Override
     public void storing(int events) {
+        if (events == 0) {
+            report(() -> creating.accept(key, user));
+        }
         report(() -> monitor.editingLocalFirst(key, events));
     }
 

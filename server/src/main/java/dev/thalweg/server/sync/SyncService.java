@@ -72,6 +72,7 @@ public final class SyncService implements SyncHost {
     private boolean stopping;
     private boolean stopped;
     private volatile @Nullable Failure standby;
+    private volatile BiConsumer<DocumentKey, String> creating = (key, user) -> {};
 
     /**
      * Creates a service without open documents.
@@ -375,9 +376,14 @@ public final class SyncService implements SyncHost {
         }, outcome);
     }
 
+    /** Sets what learns the id of a document's first author, before their events are stored. It may block. Not API. */
+    public void onCreating(BiConsumer<DocumentKey, String> listener) {
+        creating = listener;
+    }
+
     /** Returns the observer of a user's pushes. */
     PushObserver observer(DocumentKey key, String user) {
-        return new MonitoredPush(monitor, key, user);
+        return new MonitoredPush(monitor, key, user, creating);
     }
 
     @Override

@@ -51,6 +51,18 @@ record AccountAuthority(AccessCache cache, RevocationStore store, DocumentRights
         }
     }
 
+    @Override
+    public void creatingLocalFirst(DocumentKey document, String user) {
+        try {
+            if (!cache.of(document.tenantId()).isEmpty() && rights.dropGuestsOfOther(document, user)) {
+                // Their open connections must not get the first events.
+                cache.awaitNodes();
+            }
+        } catch (SQLException e) {
+            LOG.log(System.Logger.Level.ERROR, "Earlier guests of the id of " + document + " were not removed", e);
+        }
+    }
+
     /* Afterwards, the members could not be told from those of a new local-first document with the same name. */
     @Override
     public void deletingLocalFirst(DocumentKey document) throws IOException {

@@ -147,8 +147,7 @@ final class DocumentRights {
     /** Records the creator of a new service document. One that a backend has created for other users has none. */
     void created(DocumentKey key, String userId) throws SQLException {
         Known claimed = canShare(key.documentId()) ? members.known(key) : null;
-        if (claimed != null && isClaimedByOther(claimed, userId) && members.role(key, userId) == null
-                && !hasLocalFirst(key)) {
+        if (isStranger(key, claimed, userId) && !hasLocalFirst(key)) {
             members.remove(key, FUTURE);
         }
         // Otherwise a member could take over a local-first document by creating a service document with its id.
@@ -156,6 +155,24 @@ final class DocumentRights {
                 && !hasLocalFirst(key)) {
             members.setCreator(key, incarnation(key), userId);
         }
+    }
+
+    /**
+     * Removes the claim of another user to the id of a local-first document that is being created, as by a backend, which
+     * asks the accounts for no token. Returns whether there was one.
+     */
+    boolean dropGuestsOfOther(DocumentKey key, String userId) throws SQLException {
+        boolean drops = canShare(key.documentId()) && isStranger(key, members.known(key), userId)
+                && header(key) == null;
+        if (drops) {
+            members.remove(key, FUTURE);
+        }
+        return drops;
+    }
+
+    /* Returns whether a user is neither the host nor a guest of an unused id. */
+    private boolean isStranger(DocumentKey key, @Nullable Known claimed, String userId) throws SQLException {
+        return claimed != null && isClaimedByOther(claimed, userId) && members.role(key, userId) == null;
     }
 
     /** Removes the creator, members and invitations of a document. */

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -174,6 +175,34 @@ class DocumentMembersTest {
         for (String invitation : invitations.subList(1, 3)) {
             join(guest, invitation).is(404);
         }
+    }
+
+    @Test
+    void theyReachALocalFirstDocumentThatTheirHostOrAGuestBeginsButNotThatOfABackend() throws Exception {
+        User host = tenant.member("member");
+        User guest = tenant.user();
+        for (String document : List.of("own", "begun", "report")) {
+            tenant.token(host.session(), document);
+            tenant.share(host.session(), document, guest, "member").is(200);
+        }
+        tenant.write(host.session(), "own");
+        tenant.write(guest.session(), "begun");
+        try (ThalwegClient waiting = tenant.client(guest.session());
+                ThalwegClient backend = ThalwegClient.at(ServiceEndpoint.at(node.server.address(), tenant.id),
+                        new InsecureTokenProvider(tenant.key, "Backend"))) {
+            SharedDocument<RichText> early = get(waiting.openText("report"));
+            SharedDocument<RichText> report = get(backend.openText("report"));
+            List<String> received = new CopyOnWriteArrayList<>();
+            early.subscribe(text -> received.add(text.text()));
+            report.edit(text -> text.insert(0, "Salaries"));
+            get(report.synced());
+
+            failsWith(403, early.closed());
+            assertThat(received).doesNotContain("Salaries");
+        }
+        tenant.requestToken(guest.session(), "report").is(403);
+        tenant.requestToken(guest.session(), "own").is(200);
+        tenant.requestToken(guest.session(), "begun").is(200);
     }
 
     @Test

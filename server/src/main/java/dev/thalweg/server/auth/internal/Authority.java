@@ -25,6 +25,9 @@ public interface Authority {
     /** Called after a user has created a service document. Blocks. */
     default void created(DocumentKey document, String user) {}
 
+    /** Called before the first events of a local-first document are stored. Blocks. */
+    default void creatingLocalFirst(DocumentKey document, String user) {}
+
     /**
      * Called before a local-first document is deleted, also if it does not exist. Blocks.
      *
