@@ -1,6 +1,5 @@
 package org.example.approval;
 
-import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import java.math.BigDecimal;
@@ -14,11 +13,6 @@ import org.springframework.context.annotation.Configuration;
 /** Decides about each edit before it is stored or reaches other users, whichever program has made it. */
 @Configuration
 class Rules {
-    @Bean
-    EditRule<Comments> ownComments() {
-        return Comments.rule("comments", id -> true);
-    }
-
     /** The first rejection of an edit counts. */
     @Bean
     EditRule<Request> workflow() {

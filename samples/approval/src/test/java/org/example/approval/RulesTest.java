@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 class RulesTest {
     private static final Consumer<Request> DRAFT = request -> request.purchase().initialize(Purchase.draft("ada"));
 
-    private final InMemoryService service = ThalwegClient.inMemory().rule(new Rules().workflow())
-            .rule(new Rules().ownComments());
+    private final InMemoryService service = ThalwegClient.inMemory().rule(new Rules().workflow());
     private SharedDocument<Request> ada;
     private SharedDocument<Request> grace;
 
@@ -132,12 +131,6 @@ class RulesTest {
         accept(ada, status(Status.SUBMITTED));
         accept(grace, status(Status.APPROVED));
         reject(grace, status(Status.DRAFT), "An approval is final.");
-    }
-
-    @Test
-    void usersCommentUnderTheirOwnNames() {
-        reject(ada, comment("grace"), "You may only comment with");
-        accept(ada, comment("ada"));
     }
 
     private SharedDocument<Request> open(String name, String authority) {

@@ -1,7 +1,5 @@
 package org.example.assistant;
 
-import dev.thalweg.jvm.Internal;
-import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
@@ -41,17 +39,6 @@ class Access implements DocumentAuthorizer {
     @Override
     public Optional<DocumentRole> internalRoleOf(Authentication user, String id) {
         return isStaff(user) ? Optional.of(DocumentRole.EDITOR) : Optional.empty();
-    }
-
-    /** Only the backend writes in the names of others, for the comments in Word files. */
-    @Bean
-    EditRule<Comments> ownComments() {
-        return Comments.rule("comments", id -> true, edit -> edit.userId().equals("backend"));
-    }
-
-    @Bean
-    EditRule<Comments> ownInternalComments() {
-        return Comments.rule("comments", Internal.documents(id -> true), edit -> edit.userId().equals("backend"));
     }
 
     /** It makes no difference whether a user has typed the value, or has applied an agent's proposal. */

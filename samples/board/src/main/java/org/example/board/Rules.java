@@ -1,6 +1,5 @@
 package org.example.board;
 
-import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import org.example.board.Accounts.Role;
@@ -13,12 +12,6 @@ import org.springframework.context.annotation.Configuration;
 /** Decides about each edit before it is stored or reaches other users, whichever program has made it. */
 @Configuration
 class Rules {
-    /** Users comment under their own names, and change only their own comments. */
-    @Bean
-    EditRule<Comments> ownComments() {
-        return Comments.rule("comments", id -> true);
-    }
-
     /** The owner can limit the cards of a column. No page could ensure that, because it does not know concurrent moves. */
     @Bean
     EditRule<Contents> columnLimits(Accounts accounts) {
