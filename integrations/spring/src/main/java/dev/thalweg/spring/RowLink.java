@@ -161,8 +161,9 @@ public final class RowLink {
      *
      * <p>Content that a user removes and brings back unchanged, by undo or paste, gets its markup again, and so does
      * a restored version. For that, about 1 MB of the latest edits are kept beside the document. They are forgotten on
-     * an erasure, when other code or a hook changes the column, and if the application is killed within seconds of an
-     * edit. A copy has only the standard markup.
+     * an erasure, when other code changes the column, and if the application is killed within seconds of a later edit.
+     * An undo that would then lack markup is rejected, unless you call {@link #allowSimplifying}, and a restore names the
+     * text in its preview and its result. A copy has only the standard markup.
      *
      * <p>The tags of templates, such as those of FreeMarker, Velocity and Handlebars, keep their source and their place.
      * An edit is rejected if it would change or move one that the user has not touched, paste one with escaped characters,

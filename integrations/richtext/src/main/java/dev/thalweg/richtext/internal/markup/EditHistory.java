@@ -2,6 +2,7 @@ package dev.thalweg.richtext.internal.markup;
 
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,7 @@ public final class EditHistory {
     /* The largest burst does not count, so that "select all" can be undone in a column of any size. */
     private static final int MAX_BYTES = 1_000_000;
     private static final int BURST_OVERHEAD_BYTES = 300;
+    private static final String HOOK = "thalweg#hook";
 
     /**
      * @param user        empty for a burst that was stored, which counts for every user
@@ -67,15 +69,34 @@ public final class EditHistory {
                 : new EditHistory(List.copyOf(bursts), stored.firstKey());
     }
 
-    /** Returns whether a burst has removed markup that only this history can bring back. */
-    public boolean hasMarkup() {
-        return bursts.stream().anyMatch(Burst::hadMarkup);
+    /** Returns how many bursts have removed markup that only this history can bring back. */
+    public int removals() {
+        return (int) bursts.stream().filter(Burst::hadMarkup).count();
     }
 
-    /** Returns the bursts without their users, or none unless it {@link #hasMarkup}. Each keeps its number in later histories. */
+    /** Returns whether the latest burst is one of the {@link #removals}. */
+    public boolean endsWithRemoval() {
+        return !bursts.isEmpty() && bursts.getLast().hadMarkup();
+    }
+
+    /** Returns whether a column has markup that its export lacks. */
+    public static boolean hidesMarkup(String column, String export) {
+        return !EscapedTags.fragile(column).isEmpty() || hasTags(Terms.lost(new Splice(0, column, export)));
+    }
+
+    /** Returns whether an edit between two exports adds any words or tags. */
+    public static boolean gainsContent(String before, String after) {
+        return !Terms.lost(Splice.ofWords(after, before)).isEmpty();
+    }
+
+    private static boolean hasTags(Collection<String> terms) {
+        return terms.stream().anyMatch(term -> term.startsWith("<"));
+    }
+
+    /** Returns the bursts without their users, or none if it has no {@link #removals}. Each keeps its number in later histories. */
     public SortedMap<Integer, JsonValue> toStored() {
         SortedMap<Integer, JsonValue> stored = new TreeMap<>();
-        if (hasMarkup()) {
+        if (removals() > 0) {
             for (int i = 0; i < bursts.size(); i++) {
                 stored.put(dropped + i, StoredBursts.write(bursts.get(i)));
             }
@@ -94,13 +115,32 @@ public final class EditHistory {
         if (!removedTags.isEmpty()) {
             removedTags.removeAll(EscapedTags.fragile(newColumn));
         }
-        List<Burst> all = new ArrayList<>(bursts);
         Splice inColumn = Splice.ofWords(KeptMarkup.lines(column), KeptMarkup.lines(newColumn));
         List<String> lost = Splice.between(before, after).removed().isEmpty() ? List.of() : Terms.lost(export);
         Set<String> hidden = new HashSet<>(Terms.lost(inColumn));
         Terms.lost(export).forEach(hidden::remove);
-        all.add(new Burst(user, inColumn, export, before.hashCode(), lost, Set.copyOf(removedTags),
-                !removedTags.isEmpty() || hidden.stream().anyMatch(term -> term.startsWith("<"))));
+        return with(new Burst(user, inColumn, export, before.hashCode(), lost, Set.copyOf(removedTags),
+                !removedTags.isEmpty() || hasTags(hidden)));
+    }
+
+    /**
+     * Returns this history after a hook has changed the column, or after the export has got that change. The hook also sees
+     * all that the history brings back, so nothing that it would remove can return.
+     */
+    public EditHistory withHook(String column, String newColumn, String before, String after) {
+        return isEmpty() ? this
+                : with(new Burst(HOOK, Splice.ofWords(KeptMarkup.lines(column), KeptMarkup.lines(newColumn)),
+                        Splice.ofWords(before, after), before.hashCode(), List.of(), Set.of(), false));
+    }
+
+    /** Returns whether an earlier column can differ from its export, because a hook has changed only the column. */
+    boolean hasHooks() {
+        return bursts.stream().anyMatch(burst -> burst.export.removed().equals(burst.export.inserted()));
+    }
+
+    private EditHistory with(Burst burst) {
+        List<Burst> all = new ArrayList<>(bursts);
+        all.add(burst);
         int first = all.size();
         long bytes = 0;
         for (long largest = 0; first > 0; first--) {

@@ -93,7 +93,11 @@ public final class KeptMarkup {
         }
         String lines = lines(column);
         String earlier = history.columnOf(user, lines, before, after);
-        if (earlier != null) {
+        if (earlier != null && history.hasHooks()) {
+            // The hook would add again what it has added to that column.
+            return withLineEnds(column,
+                    revise(earlier, earlier, after, after, Boundaries.NONE, rewriter(earlier)::edit));
+        } else if (earlier != null) {
             // That column has been verified already, so only its boundaries are needed.
             Revised near = reviseExcerpt(lines, earlier, before, after, boundaries, rewriter(earlier)::unchanged);
             return withLineEnds(column, near == null ? new Revised(earlier, Boundaries.NONE, null) : near);

@@ -63,6 +63,7 @@ final class EditWriter {
     }
 
     Decision write(Submission submission, Replica.Batch batch, boolean isRefresh) {
+        long began = System.nanoTime();
         List<Change> all = isRefresh ? List.of() : ChangeRecorder.apply(batch).changes();
         // An earlier release restores the marks like any other part.
         if (all.stream().anyMatch(each -> each.part().equals(LinkMarks.PART))
@@ -95,7 +96,7 @@ final class EditWriter {
         Container container = batch.replica().container();
         boolean schemaConflicts = !tree.conflicts(container).isEmpty();
         if (!texts.isEmpty()) {
-            polls.beforeTextEdit(submission.document(), container, all);
+            polls.formWithMarkup(submission.document()).texts().editing(batch, all);
         }
         Row after = tree.read(container, isRefresh ? null : shown.rows, texts);
         if (isRefresh && wouldRevert(container, new Shown(after, schemaConflicts), author)) {
@@ -106,6 +107,12 @@ final class EditWriter {
             shown.rows = after;
             shown.schemaConflicts = schemaConflicts;
             polls.shows(submission.document(), schemaConflicts ? null : after, isRefresh);
+            if (!texts.isEmpty()) {
+                polls.afterTextEdit(submission.document(),
+                        new MarkupRemovals.Batch(submission.messages().getFirst().sequenceNumber(),
+                                submission.messages().getLast().sequenceNumber()),
+                        began);
+            }
         }
         return decision;
     }

@@ -88,8 +88,18 @@ public final class HtmlText implements TextFormat {
         }
 
         @Override
-        public boolean hasRemovedMarkup() {
-            return history.hasMarkup();
+        public Writer afterHook(String value, String newValue, String export, String newExport) {
+            return new Keeping(markup, Boundaries.NONE, history.withHook(value, newValue, export, newExport));
+        }
+
+        @Override
+        public int removals() {
+            return history.removals();
+        }
+
+        @Override
+        public boolean followsRemoval() {
+            return history.endsWithRemoval();
         }
 
         @Override
@@ -224,6 +234,14 @@ public final class HtmlText implements TextFormat {
         String changed = HookChanges.apply(export, normalize(value), true);
         // The end of the block also ends this element, which keeps the spaces around removed words.
         return changed == null ? null : TEXT_BLOCK.matcher(changed).replaceAll("$0<span " + PRESERVE_SPACE + "\">");
+    }
+
+    static boolean hidesMarkup(String value, String export) {
+        return EditHistory.hidesMarkup(value, export);
+    }
+
+    static boolean gainsContent(String export, String newExport) {
+        return EditHistory.gainsContent(export, newExport);
     }
 
     @Override

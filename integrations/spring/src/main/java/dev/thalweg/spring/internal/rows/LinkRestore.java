@@ -64,13 +64,36 @@ final class LinkRestore implements LinkedParts {
         }
         for (Map.Entry<Table.Text, Table.Column> text : table.texts.entrySet()) {
             if (text.getKey().name().equals(part)) {
-                return new RestoredText(text.getKey(), string,
-                        text.getValue().updatable && !form.uneditable().contains(part),
-                        log != null && !log.hasEdited(part), reason -> omit.accept(Omissions.text(part, reason)))
+                boolean onlyByUsers = log != null && !log.hasEdited(part);
+                boolean stays = new RestoredText(text.getKey(), string,
+                        text.getValue().updatable && !form.uneditable().contains(part), onlyByUsers,
+                        reason -> omit.accept(Omissions.text(part, reason)))
                         .restore(earlier, VersionRow.earlier(table, tree.part, earlier, widened));
+                if (!stays && mayLackMarkup(text.getKey(), earlier, string, onlyByUsers)) {
+                    omit.accept(
+                            Reason.of(part + ": the hidden markup of content that returns", Omissions.INEXACT, part));
+                }
+                return stays;
             }
         }
         return keepsUnlinked(part, earlier, present, string, omit);
+    }
+
+    /* Returns whether content returns whose markup the history of the column may lack. */
+    private boolean mayLackMarkup(Table.Text text, Container earlier, SharedString now, boolean onlyByUsers) {
+        if (!(text.format() instanceof HtmlText format)
+                || !(earlier.initialObjects().get(text.name()) instanceof SharedString then)) {
+            return false;
+        }
+        String export = format.export(now);
+        Row stored = HtmlText.gainsContent(export, format.export(then)) ? load() : null;
+        if (stored == null) {
+            return false;
+        }
+        // Nothing records which markup other code or an earlier release has removed.
+        boolean isRecorded = onlyByUsers && LinkMarks.exist(earlier);
+        return form.texts().forgotten(text, export, stored.text(text)).hasAfter(earlier.sequenceNumber())
+                || (!isRecorded && HtmlText.hidesMarkup(stored.text(text), export));
     }
 
     /* The text of another release may be linked there, or may have been removed because it is secret. */
@@ -166,8 +189,8 @@ final class LinkRestore implements LinkedParts {
         try {
             return tables.load(List.of(document)).get(document);
         } catch (RuntimeException e) {
-            // The restore has succeeded in any case.
-            LOG.log(Level.DEBUG, "Cannot read the rows of " + document + " after a restore", e);
+            // The rows only complete the omissions, and the write reports its own failure.
+            LOG.log(Level.DEBUG, "Cannot read the rows of " + document + " for a restore", e);
             return null;
         }
     }

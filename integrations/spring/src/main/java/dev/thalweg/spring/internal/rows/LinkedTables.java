@@ -75,6 +75,10 @@ final class LinkedTables {
         return ClassUtils.isPresent(name, LinkedTables.class.getClassLoader());
     }
 
+    TimeLimit limit() {
+        return transactions.limit;
+    }
+
     List<String> warnings() {
         return store.warnings();
     }

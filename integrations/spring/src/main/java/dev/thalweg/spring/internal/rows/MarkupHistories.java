@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
@@ -25,11 +26,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the edits that have removed markup from the columns of one link, so that an undo or a restore brings it back after
- * the document was unloaded. docs/specifications/linked-documents.md has the format. Its methods block. Thread-safe.
+ * the document was unloaded, and their {@link MarkupRemovals}. docs/specifications/linked-documents.md has the format. Its methods block. Thread-safe.
  */
 final class MarkupHistories {
     /** @param key the hash of the export and the value that the edits have led to */
     record History(String key, SortedMap<Integer, JsonValue> edits) {}
+
+    private record Stored(Map<String, History> histories, Map<String, MarkupRemovals> removals) {
+        Stored() {
+            this(new HashMap<>(), new HashMap<>());
+        }
+    }
 
     /** How the histories of one loaded document differ from the stored ones. */
     static final class State {
@@ -38,6 +45,22 @@ final class MarkupHistories {
         private boolean stored;
         /* In nanoseconds. */
         private @Nullable Long unsavedSince;
+        private final Map<String, MarkupRemovals> removals = new HashMap<>();
+        /* Keeps an earlier state from being stored after a later one. */
+        private final Object saving = new Object();
+
+        synchronized @Nullable History unused(String text) {
+            return unused == null ? null : unused.get(text);
+        }
+
+        synchronized MarkupRemovals removals(String text) {
+            return removals.getOrDefault(text, MarkupRemovals.NONE);
+        }
+
+        /** See {@link MarkupRemovals#with}. */
+        synchronized void removed(String text, MarkupRemovals.Batch edit, int remembered) {
+            removals.put(text, removals(text).with(edit, remembered));
+        }
 
         synchronized @Nullable History take(String text) {
             return unused == null ? null : unused.remove(text);
@@ -61,13 +84,13 @@ final class MarkupHistories {
             return unused != null;
         }
 
-        private synchronized void read(Map<String, History> histories) {
-            unused = histories;
-            stored = !histories.isEmpty();
-        }
-
-        private synchronized boolean isUnused(String text) {
-            return unused != null && unused.containsKey(text);
+        /* A restore reads beside the edits. */
+        private synchronized void read(Stored found) {
+            if (unused == null) {
+                unused = found.histories;
+                removals.putAll(found.removals);
+                stored = !found.histories.isEmpty() || !found.removals.isEmpty();
+            }
         }
 
         private synchronized boolean isStored() {
@@ -84,7 +107,7 @@ final class MarkupHistories {
 
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     private static final DocumentType<SharedMap> TYPE = DocumentType.of(parts -> parts.object("files", SharedMap.TYPE));
-    private static final Pattern KEY = Pattern.compile("(\\S+) markup (?:state|(\\d{1,9}))");
+    private static final Pattern KEY = Pattern.compile("(\\S+) markup (?:removals|(\\d{1,9}))");
 
     private final LinkedTables tables;
     private final Refresher refresher;
@@ -106,30 +129,35 @@ final class MarkupHistories {
             return;
         } else if (!refresher
                 .canRefresh(new DocumentKey(document.tenantId(), ReservedIds.FILES + document.documentId()))) {
-            state.read(new HashMap<>());
+            state.read(new Stored());
             return;
         }
         try (ThalwegClient client = refresher.client(document)) {
-            state.read(open(client, document, FileDocuments.Mode.READ).read(MarkupHistories::histories));
+            state.read(open(client, document, FileDocuments.Mode.READ).read(MarkupHistories::stored));
         } catch (RuntimeException e) {
             // The words of an edit matter more than markup that it may bring back.
-            state.read(new HashMap<>());
+            state.read(new Stored());
             LOG.log(Level.WARNING, "Cannot read the removed markup of " + document, e);
         }
     }
 
-    private static Map<String, History> histories(SharedMap map) {
-        Map<String, History> histories = new HashMap<>();
+    private static Stored stored(SharedMap map) {
+        Stored found = new Stored();
         for (String key : map.keys()) {
             Matcher parts = KEY.matcher(key);
-            JsonValue edit = map.get(key);
-            if (parts.matches() && parts.group(2) != null && edit != null
-                    && map.get(key(parts.group(1), "state")) instanceof JsonString state) {
-                histories.computeIfAbsent(parts.group(1), text -> new History(state.value(), new TreeMap<>())).edits
-                        .put(Integer.valueOf(parts.group(2)), edit);
+            JsonValue value = map.get(key);
+            if (value == null || !parts.matches()) {
+                continue;
+            }
+            String text = parts.group(1);
+            if (parts.group(2) != null && map.get(key(text, "state")) instanceof JsonString state) {
+                found.histories.computeIfAbsent(text, absent -> new History(state.value(), new TreeMap<>())).edits
+                        .put(Integer.valueOf(parts.group(2)), value);
+            } else if (value instanceof JsonArray numbers) {
+                found.removals.put(text, MarkupRemovals.read(numbers));
             }
         }
-        return histories;
+        return found;
     }
 
     private static String key(String text, Object name) {
@@ -138,6 +166,12 @@ final class MarkupHistories {
 
     /** @param isLoaded whether the form is still that of its document, which an erasure unloads first */
     void save(OpenForm form, BooleanSupplier isLoaded) {
+        synchronized (form.texts().histories.saving) {
+            saveInTurn(form, isLoaded);
+        }
+    }
+
+    private void saveInTurn(OpenForm form, BooleanSupplier isLoaded) {
         DocumentKey document = form.document();
         State state = form.texts().histories;
         try {
@@ -152,11 +186,12 @@ final class MarkupHistories {
                 if (history == null) {
                     // An edit or a refresh is on its way.
                     state.edited(true);
-                } else if (!state.isUnused(text.name())) {
+                } else if (state.unused(text.name()) == null) {
                     histories.put(text.name(), history);
                 }
             }
-            if (state.isStored() || histories.values().stream().anyMatch(history -> !history.edits.isEmpty())) {
+            if (state.isStored()
+                    || histories.keySet().stream().anyMatch(text -> !state.removals(text).edits().isEmpty())) {
                 write(document, state, histories, isLoaded);
             }
         } catch (RuntimeException e) {
@@ -170,18 +205,22 @@ final class MarkupHistories {
             SharedDocument<SharedMap> files = open(client, document,
                     state.isStored() ? FileDocuments.Mode.EDIT : FileDocuments.Mode.CREATE);
             if (isLoaded.getAsBoolean()) {
-                files.edit(map -> histories.forEach((text, history) -> update(map, text, history)));
+                files.edit(
+                        map -> histories.forEach((text, history) -> update(map, text, history, state.removals(text))));
                 var unused = Refresher.waitFor(files.synced().thenApply(done -> true));
                 state.saved();
             }
         }
     }
 
-    private static void update(SharedMap map, String text, History history) {
+    private static void update(SharedMap map, String text, History history, MarkupRemovals removals) {
         Map<String, JsonValue> wanted = new HashMap<>();
         history.edits.forEach((number, edit) -> wanted.put(key(text, number), edit));
         if (!wanted.isEmpty()) {
             wanted.put(key(text, "state"), JsonValue.of(history.key));
+        }
+        if (!removals.edits().isEmpty()) {
+            wanted.put(key(text, "removals"), removals.toJson());
         }
         map.keys().stream().filter(key -> key.startsWith(key(text, "")) && !wanted.containsKey(key)).toList()
                 .forEach(map::delete);

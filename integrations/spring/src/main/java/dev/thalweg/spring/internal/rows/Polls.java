@@ -1,8 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.container.Container;
 import dev.thalweg.jvm.ServiceException;
-import dev.thalweg.rules.Change;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.storage.DocumentKey;
 import java.time.Duration;
@@ -11,8 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,11 +58,27 @@ final class Polls {
         }
     }
 
-    /** Called before an edit of texts is written. The container has it already. */
-    void beforeTextEdit(DocumentKey document, Container container, List<Change> changes) {
+    /** Returns the same as {@link #form}, with the markup that edits have removed. Blocks. */
+    OpenForm formWithMarkup(DocumentKey document) {
         OpenForm form = form(document);
         histories.read(form);
-        form.texts().editing(container, changes);
+        return form;
+    }
+
+    /**
+     * Called when the tables have an edit of texts. If it has removed markup, this stores that before the author sees
+     * "Saved".
+     *
+     * @param began when the checks of the edit began, in nanoseconds
+     */
+    void afterTextEdit(DocumentKey document, MarkupRemovals.Batch edit, long began) {
+        OpenForm form = form(document);
+        if (form.texts().committed(edit)) {
+            long left = tables.limit().millis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+            // The service would defer an edit that takes longer, although the tables have it.
+            CompletableFuture.runAsync(() -> saveMarkup(form), threads.calls)
+                    .completeOnTimeout(null, left, TimeUnit.MILLISECONDS).join();
+        }
     }
 
     /** Starts a poll for each tenant whose last one has ended, and stores the markup that edits have removed. */
@@ -86,8 +102,12 @@ final class Polls {
     }
 
     private void saveMarkup(Duration delay, Executor executor) {
-        forms().filter(form -> form.texts().histories.beginSave(delay)).forEach(
-                form -> executor.execute(() -> histories.save(form, () -> form.equals(open.get(form.document())))));
+        forms().filter(form -> form.texts().histories.beginSave(delay))
+                .forEach(form -> executor.execute(() -> saveMarkup(form)));
+    }
+
+    private void saveMarkup(OpenForm form) {
+        histories.save(form, () -> form.equals(open.get(form.document())));
     }
 
     private void poll(String tenantId, List<OpenForm> forms) {

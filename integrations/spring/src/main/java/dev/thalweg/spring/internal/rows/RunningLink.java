@@ -146,7 +146,7 @@ final class RunningLink implements LinkDefinition.Running {
     /** A backend can restore a document that nobody has opened since its rows or its record have changed. */
     LinkRestore prepareRestore(DocumentKey document) {
         refreshNow(document);
-        return new LinkRestore(tree, tables, polls.form(document));
+        return new LinkRestore(tree, tables, polls.formWithMarkup(document));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.internal.Reason;
@@ -67,6 +68,9 @@ final class TextColumns {
     private final Set<String> oversized = ConcurrentHashMap.newKeySet();
     /* For the edit that is being written, see TextFormat.Edit. */
     private final Map<String, Integer> equalAfter = new ConcurrentHashMap<>();
+    /* For the same edit: the deletions that it takes back, and the writers after it if it removes hidden markup. */
+    private final Map<String, Set<Integer>> undone = new ConcurrentHashMap<>();
+    private final Map<String, TextFormat.Writer> removing = new ConcurrentHashMap<>();
     final MarkupHistories.State histories = new MarkupHistories.State();
     private final DocumentKey document;
 
@@ -93,13 +97,14 @@ final class TextColumns {
         Pair pair = agreeing(text, export, value);
         String wanted = pair == null ? value : hookChanges(text, export, value, pair);
         if (wanted != null) {
+            String earlier = export;
             format.set(string, wanted);
             export = format.export(string);
             // A refresh can see a value that is newer than its draft. The pair of that edit stays.
             Pair latest = pair == null ? known(text, export, value) : null;
             if (latest == null || latest.hooked != null || export.equals(value) && !latest.writer.hasHistory()) {
-                note(text, export, value,
-                        pair == null ? imported(text, export, value) : new Pair(format.writer(), null));
+                note(text, export, value, pair == null ? imported(text, export, value)
+                        : new Pair(pair.writer.afterHook(value, value, earlier, export), null));
             }
         }
         return export;
@@ -117,15 +122,35 @@ final class TextColumns {
         return changed;
     }
 
-    /** Notes where the next edit has deleted something, which its exports do not always tell. */
-    void editing(Container container, List<Change> changes) {
+    /** Notes what the exports of the next edit do not always tell: where it has deleted something, and what it undoes. */
+    void editing(Replica.Batch batch, List<Change> changes) {
+        Container container = batch.replica().container();
         equalAfter.clear();
+        undone.clear();
+        removing.clear();
         changes.stream().filter(change -> change.position() >= 0 && change.path().isEmpty())
                 .collect(Collectors.groupingBy(Change::part)).forEach((part, ofPart) -> {
                     if (container.initialObjects().get(part) instanceof SharedString string) {
                         equalAfter.put(part, RepeatedBlocks.afterDeletion(string, ofPart));
+                        undone.put(part, MarkupRemovals.undone(batch, container.path(string)));
                     }
                 });
+    }
+
+    /** Notes that the tables have that edit. Returns whether it has removed hidden markup. */
+    boolean committed(MarkupRemovals.Batch edit) {
+        removing.forEach((name, writer) -> histories.removed(name, edit, writer.removals()));
+        return !removing.isEmpty();
+    }
+
+    /** Returns the edits whose markup cannot return into a value. */
+    MarkupRemovals forgotten(Table.Text text, String export, String value) {
+        Pair pair = known(text, export, value);
+        MarkupHistories.History stored = histories.unused(text.name());
+        TextFormat.Writer writer = stored != null && stored.key().equals(key(export, value))
+                ? text.format().writer().withStoredHistory(stored.edits())
+                : pair == null ? TextFormat.Writer.EXPORT : pair.writer;
+        return histories.removals(text.name()).forgotten(writer.removals());
     }
 
     /** Returns the history that has led to an export and a value, or null if these are not known to agree. */
@@ -164,20 +189,31 @@ final class TextColumns {
             // The edit may be rejected.
             note(text, before, value, new Pair(writer, pair.hooked));
         }
+        Set<Integer> deletions = restores || text.simplifies() ? Set.of() : undone.getOrDefault(text.name(), Set.of());
+        if (!deletions.isEmpty() && forgotten(text, before, value).hasAnyOf(deletions)) {
+            throw losesMarkup(text);
+        }
         TextFormat.Written written = writer.write(value,
                 new TextFormat.Edit(before, after, user, restores, equalAfter.getOrDefault(text.name(), 0)));
         if (written == null && text.simplifies()) {
             return after;
         } else if (written == null) {
-            throw new Rejected(text.name(), Rejected.INVALID, Reason.of(
-                    "This change cannot be saved, because it would also change formatting that this editor does not show",
-                    "linkMarkup"));
+            throw losesMarkup(text);
         } else if (written.damage() != null && !text.simplifies()) {
             throw written.damage().apply(text.name());
         }
         note(text, after, written.value(), new Pair(written.next(), null));
-        histories.edited(written.next().hasRemovedMarkup());
+        histories.edited(written.next().removals() > 0);
+        if (written.next().followsRemoval()) {
+            removing.put(text.name(), written.next());
+        }
         return written.value().equals(value) && !value.equals(after) ? null : written.value();
+    }
+
+    private static Rejected losesMarkup(Table.Text text) {
+        return new Rejected(text.name(), Rejected.INVALID, Reason.of(
+                "This change cannot be saved, because it would also change formatting that this editor does not show",
+                "linkMarkup"));
     }
 
     private static Rejected readOnly(Table.Text text, String why) {
@@ -190,9 +226,12 @@ final class TextColumns {
         for (Difference.Cell cell : merge.updates) {
             Table.Text text = cell.column().text;
             if (text != null && !cell.row().text(text).equals(readBack.text(text))) {
-                forgetHistory(text);
-                note(text, Objects.requireNonNull(edit.after.get(cell.row().id)).text(text), readBack.text(text),
-                        new Pair(text.format().writer(), System.nanoTime()));
+                String export = Objects.requireNonNull(edit.after.get(cell.row().id)).text(text);
+                String value = cell.row().text(text);
+                Pair pair = known(text, export, value);
+                TextFormat.Writer writer = pair == null ? text.format().writer() : pair.writer;
+                note(text, export, readBack.text(text),
+                        new Pair(writer.afterHook(value, readBack.text(text), export, export), System.nanoTime()));
             }
         }
     }

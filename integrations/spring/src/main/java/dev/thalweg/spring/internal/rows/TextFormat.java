@@ -35,8 +35,18 @@ public sealed interface TextFormat permits PlainText, HtmlText {
             return this;
         }
 
-        /** Returns whether its history has markup that the value has lost, and so is worth storing. */
-        default boolean hasRemovedMarkup() {
+        /** Returns the writer after a hook has changed the value, or after the text has got that change. */
+        default Writer afterHook(String value, String newValue, String export, String newExport) {
+            return EXPORT;
+        }
+
+        /** Returns how many edits of its history have removed markup that the text lacks. */
+        default int removals() {
+            return 0;
+        }
+
+        /** Returns whether the edit that has led to it is one of these. */
+        default boolean followsRemoval() {
             return false;
         }
 

@@ -212,6 +212,13 @@ class LinkedTextTest {
     }
 
     @Test
+    void aUserCommentsOnlyUnderTheirOwnName() {
+        assertThat(rejection(create("Quiet motor", ""),
+                page -> page.comments().add(page.notes(), "motor", new Author("bob", "bob"), "Approved")))
+                .contains("You may only comment with");
+    }
+
+    @Test
     void commentsAndSuggestionsSurviveAJobAndStayOutOfTheColumn() {
         var ada = create("A red steel pump", "<p>A red steel pump</p>");
         save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> {

@@ -5,7 +5,10 @@ import static dev.thalweg.spring.internal.rows.Edits.save;
 import static dev.thalweg.spring.internal.rows.Edits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.jvm.RestorePreview;
+import dev.thalweg.jvm.RestoreRequest;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.internal.ReservedIds;
@@ -16,7 +19,10 @@ import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.rows.Catalog.Page;
 import dev.thalweg.spring.test.TestClients;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -26,6 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -35,11 +42,17 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RemovedMarkupTest {
     private static final String PAGE = "<p class=lead>Pump</p><h2 id=top>Motor ${size!\"S\"}</h2>";
+    private static final String SIGNATURE = "<p>Sales</p>";
+    private static final String INEXACT = "body: the hidden markup of content that returns";
 
     static class Links {
         @Bean
         RowLink articles() {
-            return Catalog.link("article-");
+            return Catalog.link("article-").around(Catalog.Article.class, (article, edit, write) -> {
+                edit.run();
+                article.body = article.body.replace("darn", "****").replace(" onclick=go()", "")
+                        + (article.body.contains("Signed") ? SIGNATURE : "");
+            });
         }
     }
 
@@ -108,10 +121,104 @@ class RemovedMarkupTest {
         sql.update("update article set body = '<p>Pump</p>' where id = ?", sanitized);
         points.forEach((key, point) -> {
             open(key).close();
-            var unused = result(user.restore("article-" + key, point));
+            RestoreRequest request = user.restoreRequest("article-" + key, point);
+            RestorePreview preview = result(request.preview());
+            assertThat(preview.omitted()).isEqualTo(key == kept ? List.of() : List.of(INEXACT));
+            assertThat(result(request.confirm(preview)).omitted()).isEqualTo(preview.omitted());
         });
         assertThat(column(kept)).isEqualTo(PAGE);
         assertThat(column(sanitized)).contains("Motor").doesNotContain("top");
+    }
+
+    @Test
+    void aRestoreNamesTheTextFromWhichOtherCodeHasRemovedContent() {
+        try (var ada = create(PAGE)) {
+            int point = ada.sequenceNumber();
+            job(ada, "<p class=lead>Valve</p>");
+            assertThat(result(user.restoreRequest(ada.id(), point).preview()).omitted()).containsExactly(INEXACT);
+        }
+        try (var ada = create("<p class=lead>Pump</p>")) {
+            int point = ada.sequenceNumber();
+            job(ada, "<p class=lead>Pump</p><p>Valve</p>");
+            assertThat(result(user.restore(ada.id(), point)).omitted()).as("nothing returns").isEmpty();
+        }
+    }
+
+    @Test
+    void anUndoAfterOtherCodeIsReturnedOnlyIfItWouldLoseMarkup() {
+        try (var ada = create(PAGE + "<p>Quiet seal</p>")) {
+            delete(ada, " seal");
+            delete(ada, "Motor ${size!\"S\"}");
+            job(ada, column(lastKey).replace("Pump", "Valve"));
+            String written = column(lastKey);
+
+            CompletableFuture<RejectedEdit> rejected = new CompletableFuture<>();
+            ada.onRejectedEdit(rejected::complete);
+            assertThat(ada.undo()).isTrue();
+            assertThat(result(rejected).reason()).contains("formatting that this editor does not show");
+            soon().until(() -> !ada.isDirty());
+            assertThat(column(lastKey)).isEqualTo(written);
+
+            undo(ada);
+            assertThat(column(lastKey)).isEqualTo(written.replace("Quiet", "Quiet seal"));
+            save(ada, page -> Catalog.append(page.body(), " Motor"));
+            assertThat(column(lastKey)).endsWith("seal Motor</p>");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void itReturnsAfterAHookHasChangedTheColumnAndPassesThroughThatHook(boolean restarts) {
+        String price = "<span class=price onclick=go()>ten</span>";
+        int point;
+        try (var ada = create("<p>For " + price + " euros</p><p class=end>Buy</p>")) {
+            point = ada.sequenceNumber();
+            delete(ada, "ten");
+            save(ada, page -> Catalog.append(page.body(), ", darn"));
+            soon().until(() -> ada.read(page -> page.body().getText()).contains("****"));
+            if (!restarts) {
+                undo(ada);
+                undo(ada);
+            }
+        }
+        if (restarts) {
+            stop();
+            start(folder);
+            open(lastKey).close();
+            var unused = result(user.restore("article-" + lastKey, point));
+        }
+        assertThat(column(lastKey)).startsWith("<p>For <span class=price>ten</span> euros</p><p class=end>Buy");
+    }
+
+    @Test
+    void anUndoDoesNotRepeatWhatAHookHasAdded() {
+        try (var ada = create("<p>For <span class=price>ten</span> euros</p><p>Signe</p>")) {
+            save(ada, page -> Catalog.append(page.body(), "d"));
+            String signed = column(lastKey);
+            delete(ada, "ten");
+            undo(ada);
+            assertThat(column(lastKey)).isEqualTo(signed).contains("class=price").containsOnlyOnce(SIGNATURE);
+        }
+    }
+
+    private static void delete(SharedDocument<Page> document, String words) {
+        save(document, page -> {
+            int at = IntStream.range(0, page.body().getLength() - words.length() + 1)
+                    .filter(from -> page.body().getText(from, from + words.length()).equals(words)).findFirst()
+                    .orElseThrow();
+            page.body().removeText(at, at + words.length());
+        });
+    }
+
+    private static void undo(SharedDocument<Page> document) {
+        var unused = document.undo();
+        result(document.synced());
+    }
+
+    /* The value has the word "Valve". */
+    private void job(SharedDocument<Page> document, String body) {
+        sql.update("update article set body = ? where id = ?", body, lastKey);
+        soon().until(() -> document.read(page -> page.body().getText()).contains("Valve"));
     }
 
     /* Returns the point before that. */
@@ -125,12 +232,12 @@ class RemovedMarkupTest {
     }
 
     @Test
-    void onlyRemovedMarkupIsStoredAndAnErasureDeletesIt() throws StoreException {
+    void onlyRemovedMarkupIsStoredBeforeTheEditIsSavedAndAnErasureDeletesIt() throws StoreException {
         try (var ada = create(PAGE)) {
             save(ada, page -> page.body().insertText(2, "l"));
         }
         var unusedPoint = deleteHeading();
-        soon().until(() -> isStored(lastKey));
+        assertThat(isStored(lastKey)).isTrue();
         assertThat(isStored(lastKey - 1)).isFalse();
         var unused = result(application.getBean(ThalwegClient.class).eraseHistory("article-" + lastKey));
         assertThat(isStored(lastKey)).isFalse();
