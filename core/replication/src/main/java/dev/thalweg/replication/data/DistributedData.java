@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -206,8 +207,8 @@ public final class DistributedData {
         }
 
         @Override
-        public void acknowledged(String node, String key, int change) {
-            pendingCalls.acknowledged(node, key, change);
+        public void acknowledged(String node, String key, int change, boolean deleted) {
+            pendingCalls.acknowledged(node, key, change, deleted);
         }
     }
 
@@ -382,7 +383,9 @@ public final class DistributedData {
      *
      * @param change        starts with the type's bottom element if the key does not exist
      * @param timeoutMillis the maximum time to wait for the other nodes
-     * @param outcome       fails if this node's journal fails, or if the store is closed before the result is known
+     * @param outcome       fails if this node's journal fails, or if the store is closed before the result is known. It
+     *                      fails with 409 if a node that has answered knows a deletion which this one has missed; the
+     *                      change then has no effect, and can be repeated
      */
     public <S extends Lattice<S>> void update(Key<S> key, Change<S> change, Consistency consistency,
             double timeoutMillis, Outcome<WriteReply> outcome) {
@@ -528,9 +531,7 @@ public final class DistributedData {
         }
         String name = delta.key.name();
         PendingCall quorum = pendingCalls.write(name, change, members, needed, timeoutMillis,
-                Outcome.then(outcome, ended -> outcome.succeeded(ended.isEnough()
-                        ? new WriteReply.Written(ended.answered())
-                        : new WriteReply.TimedOut(ended.answered(), ended.missing()))));
+                Outcome.then(outcome, ended -> reply(delta, ended, outcome)));
         whenDurable(name, quorum, () -> quorum.answered(self));
         if (needed > 1) {
             propagation.flush();
@@ -538,6 +539,16 @@ public final class DistributedData {
             propagation.flushSoon();
         }
         notifier.notifyListeners();
+    }
+
+    private static void reply(Entry<?> delta, PendingCall ended, Outcome<WriteReply> outcome) {
+        if (ended.deleted && delta.hasContent()) {
+            outcome.failed(Failure.temporary(409,
+                    delta.key.name() + " was deleted before enough nodes had this write, so it has no effect"));
+        } else {
+            outcome.succeeded(ended.isEnough() ? new WriteReply.Written(ended.answered())
+                    : new WriteReply.TimedOut(ended.answered(), ended.missing()));
+        }
     }
 
     /* Runs a task when all changes so far are durable. If the journal fails, so does the call. */
@@ -607,8 +618,12 @@ public final class DistributedData {
     private void handle(String node, Message message) throws ProtocolException {
         switch (message) {
             case Message.Delta delta -> {
-                List<Integer> refused = applyEntries(node, delta.entries());
-                sendOnceDurable(node, new Message.Ack(delta.requester(), delta.number(), refused));
+                Map<Integer, String> deleted = new TreeMap<>();
+                List<Integer> refused = applyEntries(node, delta.entries(), deleted::put);
+                // With the present epoch, the sender can repeat its write.
+                antiEntropy.push(node, deleted.values());
+                sendOnceDurable(node,
+                        new Message.Ack(delta.requester(), delta.number(), refused, List.copyOf(deleted.keySet())));
             }
             case Message.Ack ack -> propagation.acknowledged(node, ack);
             case Message.Status status -> antiEntropy.compare(node, status);
@@ -616,7 +631,7 @@ public final class DistributedData {
             case Message.Contents contents -> antiEntropy.compare(node, contents);
             case Message.Want want -> antiEntropy.push(node, want.names());
             case Message.Entries entries -> {
-                applyEntries(node, entries.entries());
+                applyEntries(node, entries.entries(), (index, name) -> {});
                 dataJournal.sync(Outcome.ignored());
             }
             case Message.Read read -> {
@@ -667,13 +682,16 @@ public final class DistributedData {
         });
     }
 
-    /* Returns the indexes of the rejected entries. */
-    private List<Integer> applyEntries(String node, JsonArray entries) {
+    /* Returns the indexes of the rejected entries, and reports the index and name of those of an earlier epoch. */
+    private List<Integer> applyEntries(String node, JsonArray entries, BiConsumer<Integer, String> deleted) {
         pruningState.markShared();
         List<Integer> refused = new ArrayList<>();
         for (int i = 0; i < entries.size(); i++) {
             try {
-                apply(Entry.read(entries.get(i), types));
+                Entry<?> entry = Entry.read(entries.get(i), types);
+                if (!apply(entry) && Objects.requireNonNull(store.get(entry.key)).epoch > entry.epoch) {
+                    deleted.accept(i, entry.key.name());
+                }
             } catch (ProtocolException e) {
                 refused.add(i);
                 with.reports.refused(node, String.valueOf(e.getMessage()));

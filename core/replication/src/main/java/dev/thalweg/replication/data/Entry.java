@@ -66,6 +66,11 @@ final class Entry<S extends Lattice<S>> {
         return state == null ? epoch + 1 : epoch;
     }
 
+    /** Returns whether this is neither a deletion nor an empty value. */
+    boolean hasContent() {
+        return state != null && !key.type().bottom().covers(state);
+    }
+
     boolean covers(Entry<S> other) {
         S mine = state;
         S theirs = other.state;

@@ -38,8 +38,9 @@ sealed interface Message {
      * Acknowledges changes.
      *
      * @param refused the indexes of the rejected entries
+     * @param deleted the indexes of the entries of an epoch that a deletion has ended
      */
-    record Ack(String requester, int number, List<Integer> refused) implements Message {}
+    record Ack(String requester, int number, List<Integer> refused, List<Integer> deleted) implements Message {}
 
     /**
      * Starts a comparison of contents.
@@ -112,8 +113,9 @@ sealed interface Message {
         switch (this) {
             case Delta delta -> question(json.put("t", "delta"), delta.requester, delta.number)
                     .put("entries", delta.entries);
-            case Ack ack ->
-                    question(json.put("t", "ack"), ack.requester, ack.number).put("refused", numbers(ack.refused));
+            case Ack ack -> question(json.put("t", "ack"), ack.requester, ack.number)
+                    .put("refused", numbers(ack.refused))
+                    .putIfPresent("deleted", ack.deleted.isEmpty() ? null : numbers(ack.deleted));
             case Status status -> json.put("t", "status").put("digest", status.digest);
             case Buckets buckets -> json.put("t", "buckets").put("digests", JsonArray.ofStrings(buckets.digests));
             case Contents contents -> {
@@ -155,7 +157,8 @@ sealed interface Message {
         String type = json.string("t");
         return switch (type) {
             case "delta" -> new Delta(json.string("asker"), number(json), json.array("entries"));
-            case "ack" -> new Ack(json.string("asker"), number(json), numbers(json.array("refused")));
+            case "ack" -> new Ack(json.string("asker"), number(json), numbers(json.array("refused")),
+                    numbers(json.optionalArray("deleted")));
             case "status" -> new Status(json.string("digest"));
             case "buckets" -> buckets(json.array("digests").strings());
             case "contents" -> contents(json);

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class PendingCall {
     /** For a read: the latest epoch in the answers that have a value, or -1. */
     int latestEpoch = -1;
+    /** For a write: whether a node had deleted the key before it got the write. */
+    boolean deleted;
 
     private final TreeSet<String> missing;
     private final TreeSet<String> answered = new TreeSet<>();

@@ -100,9 +100,9 @@ final class PendingCalls {
         return call;
     }
 
-    /** Called when another node has applied the changes of a key up to a number. */
-    void acknowledged(String node, String key, int change) {
-        writes.acknowledged(node, key, change);
+    /** Called when another node has applied the changes of a key up to a number, or has found them deleted. */
+    void acknowledged(String node, String key, int change, boolean deleted) {
+        writes.acknowledged(node, key, change, deleted);
     }
 
     /**

@@ -20,14 +20,15 @@ final class PendingWrites {
         waiting.computeIfAbsent(key, name -> new ArrayList<>()).add(new Write(change, quorum));
     }
 
-    /** Called when a node has applied the changes of a key up to a number. */
-    void acknowledged(String node, String key, int change) {
+    /** Called when a node has applied the changes of a key up to a number, or has found them deleted. */
+    void acknowledged(String node, String key, int change, boolean deleted) {
         List<Write> writes = waiting.get(key);
         if (writes == null) {
             return;
         }
         for (Write write : new ArrayList<>(writes)) {
             if (write.change <= change) {
+                write.quorum.deleted |= deleted;
                 write.quorum.answered(node);
             }
         }

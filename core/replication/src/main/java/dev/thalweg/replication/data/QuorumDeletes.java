@@ -53,8 +53,8 @@ final class QuorumDeletes {
         FirstReply first = new FirstReply();
         calls.read(key, consistency, timeoutMillis, Outcome.then(outcome, read -> {
             later.computeIfPresent(key.name(), (name, all) -> all.remove(writes) && all.isEmpty() ? null : all);
-            Outcome<WriteReply> checked = Outcome.then(outcome,
-                    reply -> outcome.succeeded(read.isEnough() ? reply : timedOut(reply, read)));
+            Outcome<WriteReply> checked = Outcome.then(outcome, reply -> outcome
+                    .succeeded(read.isEnough() && reply instanceof WriteReply.Written ? reply : timedOut(reply, read)));
             Entry<S> entry = store.get(key);
             double left = Math.max(0, deadline - timers.now());
             if (entry == null || read.latestEpoch <= deleted) {
@@ -79,7 +79,7 @@ final class QuorumDeletes {
         }
     }
 
-    /* A node that has not answered the read may still have a value. */
+    /* A node that has not answered the read may still have a value. The members are those at the start of the call. */
     private static WriteReply timedOut(WriteReply reply, PendingCall read) {
         List<String> nodes = reply.nodes().stream().filter(read.answered()::contains).toList();
         return new WriteReply.TimedOut(nodes, Stream.concat(read.answered().stream(), read.missing().stream())

@@ -40,8 +40,8 @@ final class UnackedDeltas {
         /** Returns the tag of this node's pruning round. */
         String tag();
 
-        /** Called when a node has applied the changes of a key up to a number. */
-        void acknowledged(String node, String key, int change);
+        /** Called when a node has applied the changes of a key up to a number, or has found them deleted. */
+        void acknowledged(String node, String key, int change, boolean deleted);
     }
 
     private record Outgoing(Entry<?> delta, int change) {}
@@ -142,10 +142,11 @@ final class UnackedDeltas {
         message.cancel();
         sent = null;
         Set<Integer> refused = new HashSet<>(ack.refused());
+        Set<Integer> deleted = new HashSet<>(ack.deleted());
         for (int i = 0; i < message.changes.size(); i++) {
             Outgoing change = message.changes.get(i);
             if (!refused.contains(i)) {
-                connection.acknowledged(node, change.delta.key.name(), change.change);
+                connection.acknowledged(node, change.delta.key.name(), change.change, deleted.contains(i));
             }
         }
         flush();
@@ -175,7 +176,7 @@ final class UnackedDeltas {
     private void prune(PruningRound currentRound, Outgoing change) {
         Entry<?> pruned = currentRound.prune(change.delta);
         if (pruned == null) {
-            connection.acknowledged(node, change.delta.key.name(), change.change);
+            connection.acknowledged(node, change.delta.key.name(), change.change, false);
         } else {
             add(pruned, change.change);
         }

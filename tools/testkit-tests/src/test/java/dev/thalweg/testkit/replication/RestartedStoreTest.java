@@ -163,6 +163,30 @@ class RestartedStoreTest {
     }
 
     @Test
+    void aWriteWithAQuorumFailsIfItsNodeHasMissedADeletion() {
+        for (int others : List.of(0, 20)) {
+            Key<PNCounter> key = COUNTS.key("others " + others);
+            add("a", key, 5);
+            network.run(100);
+            network.kill("c");
+            nodes.get("a").delete(key);
+            if (others > 0) {
+                add("a", key, others);
+            }
+            network.run(100);
+            RecordedOutcome<WriteReply> first = new RecordedOutcome<>();
+            restart("c").update(key, (count, replica) -> count.update(replica, 7), Consistency.majority(), 1000, first);
+            network.run(20);
+            assertThat(first.requireFailure().code()).isEqualTo(409);
+
+            RecordedOutcome<WriteReply> again = new RecordedOutcome<>();
+            nodes.get("c").update(key, (count, replica) -> count.update(replica, 7), Consistency.all(), 1000, again);
+            assertAllHave(key, others + 7.0);
+            assertThat(again.get()).isEqualTo(new WriteReply.Written(NODES));
+        }
+    }
+
+    @Test
     void aDeletionWithoutAQuorumTimesOut() {
         network.cut(Set.of("c"));
         RecordedOutcome<WriteReply> reply = new RecordedOutcome<>();

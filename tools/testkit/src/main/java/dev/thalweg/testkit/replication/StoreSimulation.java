@@ -414,7 +414,8 @@ public final class StoreSimulation {
 
             @Override
             public void failed(Failure failure) {
-                throw new IllegalStateException("a write failed: " + failure.message());
+                boolean meetsDeletion = fact.what.endsWith(GONE.name()) && !filled.contains(fact);
+                require(failure.code() == 409 && meetsDeletion, "a write failed: " + failure.message());
             }
         };
     }
