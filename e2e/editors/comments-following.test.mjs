@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { Follower } from "./node_modules/thalweg/comments/follower.js";
 import { Anchor } from "./node_modules/thalweg/comments/following.js";
 import { replay } from "./node_modules/thalweg/comments/replay.js";
+import { surroundingsAt } from "./node_modules/thalweg/comments/surroundings.js";
 
 for (const { name, text: marked, edits, result } of JSON.parse(readFileSync("../../jvm/src/test/resources/following.json", "utf8"))) {
     test(name, async () => {
@@ -33,4 +34,18 @@ test("replacing a word under each thread looks for lost words only near each rep
     anchors.forEach((_, i) => follower.follow(anchors, [{ retain: i * line.length + 4 }, { insert: "lessor" }, { delete: 6 }]));
     assert.ok(mock.callCount() < 3 * anchors.length, `${mock.callCount()} searches`);
     assert.ok(anchors.every(({ from, to }) => follower.characters.slice(from, to) === "lessor waters the"));
+});
+
+test("replacing the whole words of each thread, and taking that back, reads the text a few times for each", (t) => {
+    const lines = Array.from({ length: 300 }, (_, i) => `The tenant of flat ${100 + i} waters the garden.\n`);
+    const follower = new Follower([{ insert: lines.join("") }]);
+    const ranges = lines.map((line, i) => ({ from: i * line.length + 4, to: i * line.length + 10 }));
+    const anchors = ranges.map((range, i) =>
+        Object.assign(new Anchor(`t${i}`, { quote: "tenant", around: surroundingsAt(follower.characters, range) }), range, { gone: false }));
+    const { mock } = t.mock.method(follower.characters, "slice");
+    ranges.forEach(({ from }) => follower.follow(anchors, [{ retain: from }, { insert: "lessor" }, { delete: 6 }]));
+    assert.ok(anchors.every(({ gone }) => gone));
+    ranges.forEach(({ from }) => follower.follow(anchors, [{ retain: from }, { insert: "tenant" }, { delete: 6 }]));
+    assert.deepEqual(anchors.map(({ from, to }) => ({ from, to })), ranges);
+    assert.ok(mock.callCount() < 50 * anchors.length, `${mock.callCount()} reads`);
 });

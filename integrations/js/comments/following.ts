@@ -3,7 +3,7 @@
 
 import type { Characters, Replacement, TextRange } from "./characters.js";
 import type { Quotation, Surroundings } from "./store.js";
-import { compare, contextOf, identifies, MIN_AGREEMENT, surroundingsOf, type Context } from "./surroundings.js";
+import { compare, contextOf, MIN_AGREEMENT, Neighbours, surroundingsOf, type Context } from "./surroundings.js";
 
 /* Each press of the backspace key at the end of the words is one. */
 const MAX_LOSSES = 100;
@@ -27,7 +27,6 @@ interface Loss extends Context {
     tail: string;
 }
 
-const NOTHING_DELETED = { before: "", after: "", left: 0, right: 0, cut: "", offset: 0, head: "", tail: "" };
 const cuts = new WeakMap<readonly Replacement[], string>();
 
 function cutOf(characters: Characters, replacements: readonly Replacement[]): string {
@@ -59,6 +58,13 @@ function agreement(one: Context, other: Context): number {
 const endOf = ({ at, inserted }: Replacement) => at + inserted.length;
 const overlap = (one: TextRange, other: TextRange) => Math.max(0, Math.min(one.to, other.to) - Math.max(one.from, other.from));
 
+/** Some words of which a part was inserted. */
+interface Occurrence {
+    readonly range: TextRange;
+    readonly insertion: Replacement;
+    readonly neighbours: Neighbours;
+}
+
 /** The insertions of one change, in a text that has them. */
 export class Insertions {
     readonly all: readonly Replacement[];
@@ -66,14 +72,20 @@ export class Insertions {
     #text = "";
     #start = 0;
     #margin = -1;
+    /* Many threads may have lost the same words. */
+    readonly #found = new Map<string, Occurrence[]>();
 
     constructor(readonly characters: Characters, replacements: readonly Replacement[]) {
         this.all = replacements.filter(({ inserted }) => inserted !== "");
     }
 
-    /** Visits the occurrences of some words of which a part was inserted. */
-    forEachOccurrence(words: string, visit: (range: TextRange, insertion: Replacement) => void): void {
+    occurrences(words: string): readonly Occurrence[] {
+        return this.#found.get(words) ?? this.#search(words);
+    }
+
+    #search(words: string): Occurrence[] {
         const { all } = this;
+        const found: Occurrence[] = [];
         if (words.length > this.#margin) {
             this.#margin = words.length;
             this.#start = Math.max(0, all[0]!.at - words.length);
@@ -85,9 +97,12 @@ export class Insertions {
                 next++;
             }
             if (next < all.length && all[next]!.at < from + words.length) {
-                visit({ from, to: from + words.length }, all[next]!);
+                const range = { from, to: from + words.length };
+                found.push({ range, insertion: all[next]!, neighbours: new Neighbours(this.characters, range) });
+                this.#found.set(words, found);
             }
         }
+        return found;
     }
 
     /** Returns whether some characters were inserted at a position. */
@@ -117,7 +132,9 @@ export class Anchor {
 
     constructor(readonly id: string, readonly quotation: Quotation) {
         // Undo can bring the words back as they were before this client saw them.
-        this.#losses = [{ ...NOTHING_DELETED, words: quotation.quote, major: true, recovered: true }];
+        this.#losses = [
+            { before: "", after: "", words: quotation.quote, left: 0, right: 0, cut: "", offset: 0, major: true, recovered: true, head: "", tail: "" },
+        ];
         this.#surroundings = surroundingsOf(quotation);
     }
 
@@ -189,7 +206,9 @@ export class Anchor {
             const deleted = within(context, range, first?.from ?? range.from, last?.to ?? range.to);
             const isWhole = first === last;
             this.#latest = {
-                ...context,
+                // With a spread, V8 gives each loss a class of its own, and reads them ten times as slowly.
+                before: context.before,
+                after: context.after,
                 words: characters.slice(range.from, range.to),
                 left: deleted.before.length,
                 right: deleted.after.length,
@@ -211,9 +230,11 @@ export class Anchor {
 
     /** Ends a change: moves to deleted words that it has inserted again, and returns whether there were any. */
     recover(insertions: Insertions): boolean {
-        const [{ from, to }, kept, latest] = [this, this.#kept ?? this, this.#latest];
+        const { from, to } = this;
+        const kept = this.#kept ?? this;
+        const latest = this.#latest;
         this.#kept = this.#latest = undefined;
-        if (insertions.all.length === 0 || !this.gone && this.reach < 0) {
+        if (insertions.all.length === 0 || !this.gone && this.reach < 0 || !this.#isConcerned(insertions, latest)) {
             return false;
         }
         const isLost = latest?.major === true || !this.words(insertions.characters);
@@ -242,15 +263,34 @@ export class Anchor {
         return this.from !== from || this.to !== to;
     }
 
+    /* Each change asks all threads that wait for words, so this only compares. */
+    #isConcerned(insertions: Insertions, latest: Loss | undefined): boolean {
+        for (const loss of this.#losses) {
+            if (insertions.has(loss.head, this.from - loss.head.length) || insertions.has(loss.tail, this.to)
+                || loss.words !== "" && insertions.occurrences(loss.words).some((each) => this.#mayBe(each, loss, latest))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /* Rules out most of the occurrences that `#find` would not take. */
+    #mayBe({ range, insertion, neighbours }: Occurrence, loss: Loss, latest: Loss | undefined): boolean {
+        if (Math.min(range.from, insertion.at) <= this.to && this.from <= Math.max(range.to, endOf(insertion))) {
+            return true;
+        }
+        return loss === this.#losses[0] ? neighbours.match(this.#surroundings) : !this.#overwritten || loss === latest || neighbours.identify(loss);
+    }
+
     /* Equal words are not enough: they must be at the old place, or have come with their old neighbours. */
     #find(loss: Loss, insertions: Insertions, kept: TextRange, latest: Loss | undefined): TextRange | undefined {
         let best: { range: TextRange; score: number; distance: number } | undefined;
         const { characters } = insertions;
         const rest = this.words(characters, kept);
         const whole = loss.cut === "" ? undefined : insertions.all.find(({ inserted }) => inserted.trim() === loss.cut);
-        insertions.forEachOccurrence(loss.words, (range, insertion) => {
+        for (const { range, insertion, neighbours } of insertions.occurrences(loss.words).filter((each) => this.#mayBe(each, loss, latest))) {
             const stored = loss === this.#losses[0] ? compare(characters, range, this.#surroundings) : undefined;
-            const context = contextOf(characters, range);
+            const { context } = neighbours;
             const sides = stored?.sides ?? Number(context.before === loss.before) + Number(context.after === loss.after);
             const isHere = rest ? range.from <= rest.from && rest.to <= range.to
                 : range.from <= this.to && this.from <= range.to || insertion.at <= this.to && this.from <= endOf(insertion) && sides > 0;
@@ -261,14 +301,14 @@ export class Anchor {
             const score = stored?.sides ?? agreement(context, loss);
             // Undo of a move brings a paragraph back as it was then, so one side may differ.
             const isMoved = sides === 2 || (!rest || latest?.major === true) && sides > 0 && (score >= MIN_AGREEMENT || loss === latest);
-            const isElsewhere = stored?.certain ?? (this.#overwritten && loss !== latest ? sides === 2 && identifies(characters, context) : isPasted || isMoved);
+            const isElsewhere = stored?.certain ?? (this.#overwritten && loss !== latest ? neighbours.identify(loss) : isPasted || isMoved);
             if (isHere || (loss.major || loss === latest) && isElsewhere) {
                 const distance = Math.abs(range.from - insertion.at - loss.offset);
                 if (!best || score > best.score || score === best.score && distance < best.distance) {
                     best = { range, score, distance };
                 }
             }
-        });
+        }
         return best?.range;
     }
 }

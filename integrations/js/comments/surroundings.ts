@@ -37,7 +37,7 @@ export const checksum = (side: string) => side.split("").reduce((sum, unit) => (
 const checksums = ({ before, after }: Context): Surroundings => [before.length, checksum(before), after.length, checksum(after)];
 
 /** Returns whether a context tells its place from all others, whatever words these have. That of a whole cell does not. */
-export function identifies(characters: Characters, { before, after }: Context): boolean {
+function identifies(characters: Characters, { before, after }: Context): boolean {
     return [before, after].some((side) => side.replaceAll("\n", "").length >= MIN_AGREEMENT && characters.findOnce(side) !== undefined);
 }
 
@@ -62,6 +62,33 @@ export function compare(characters: Characters, range: TextRange, stored: Surrou
     const found = checksums(context);
     const sides = [0, 2].filter((i) => found[i] === stored[i] && found[i + 1] === stored[i + 1]).length;
     return { sides, certain: sides === 2 && identifies(characters, context) };
+}
+
+/** The characters around a range, for comparisons with those of many threads. It is valid until the text changes. */
+export class Neighbours {
+    readonly context: Context;
+    #identifies: boolean | undefined;
+    /* The checksums of each side by their length. */
+    readonly #before: number[] = [];
+    readonly #after: number[] = [];
+
+    constructor(readonly characters: Characters, readonly range: TextRange) {
+        this.context = contextOf(characters, range);
+    }
+
+    /** Returns whether they are equal to a context, which no other place has. */
+    identify({ before, after }: Context): boolean {
+        const { context } = this;
+        return context.before === before && context.after === after && (this.#identifies ??= identifies(this.characters, context));
+    }
+
+    /** Returns whether they have the checksums that a thread has stored. */
+    match(stored: Surroundings | undefined): boolean {
+        const { characters, range: { from, to } } = this;
+        return stored !== undefined
+            && (this.#before[stored[0]] ??= checksum(characters.slice(from - stored[0], from))) === stored[1]
+            && (this.#after[stored[2]] ??= checksum(characters.slice(to, to + stored[2]))) === stored[3];
+    }
 }
 
 /** Returns what a comment has stored if the text still has it. Otherwise it may have been erased, and must not be stored again. */

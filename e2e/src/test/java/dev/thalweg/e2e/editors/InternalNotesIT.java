@@ -91,11 +91,6 @@ class InternalNotesIT {
     }
 
     @Test
-    void aReplayFollowsTheSharedVectors() throws IOException {
-        EditorPages.runInNode("comments-following");
-    }
-
-    @Test
     void inNode() throws IOException {
         ProcessCommand.of("node", "--preserve-symlinks", "--experimental-websocket", "internal.test.mjs")
                 .folder(Samples.install("e2e/editors"))
