@@ -1,42 +1,59 @@
 package dev.thalweg.eventgraph;
 
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
-
 /** Maps deleted units to the copies that undo and redo inserted in their place. */
 final class Copies {
     /*
-     * Each map is keyed by the first of some consecutive units and holds the first of their counterparts and the count.
-     * `sources`: from a copy to the unit it was made of.
+     * By unit, up to the last copy: the distance from a copy back to the first unit in its chain of copies, which is
+     * negative, or from that original to its latest copy. It is 0 for all other units.
      */
-    private final NavigableMap<Integer, Range> sources = new TreeMap<>();
-    /* From a copy to the first unit in its chain of copies. */
-    private final NavigableMap<Integer, Range> originals = new TreeMap<>();
-    private final NavigableMap<Integer, Range> latest = new TreeMap<>();
+    private final IntList links = new IntList(0);
+    /* For each call of `add`: the first copy, the unit after the last one, and the unit that the first was made of. */
+    private final IntList starts = new IntList(0);
+    private final IntList ends = new IntList(0);
+    private final IntList sources = new IntList(0);
 
-    private record Range(int to, int count) {}
-
-    /** Records that consecutive units from {@code copy} on were inserted to restore those from {@code unit} on. */
+    /**
+     * Records that consecutive units from {@code copy} on were inserted to restore those from {@code unit} on. They are
+     * newer than all earlier copies.
+     */
     void add(int unit, int copy, int count) {
-        put(sources, copy, unit, count);
-        for (int done = 0; done < count;) {
-            int original = find(originals, unit + done);
-            int length = Math.min(count - done, extent(originals, unit + done));
-            put(originals, copy + done, original, length);
-            put(latest, original, copy + done, length);
-            done += length;
+        starts.add(copy);
+        ends.add(copy + count);
+        sources.add(unit);
+        while (links.size() < copy + count) {
+            links.add(0);
+        }
+        for (int i = 0; i < count; i++) {
+            int original = original(unit + i);
+            links.set(copy + i, original - copy - i);
+            links.set(original, copy + i - original);
         }
     }
 
-    /** Returns how many units from one on have consecutive {@link #latest} copies. There may be more. */
-    int alike(int unit) {
-        return Math.min(extent(originals, unit), extent(latest, find(originals, unit)));
+    /** Returns how many units of a list are consecutive from an index on, as are their latest copies, up to a limit. */
+    int alike(IntList units, int at, int limit) {
+        int unit = units.get(at);
+        int copy = latest(unit);
+        int count = 1;
+        while (count < limit && at + count < units.size() && units.get(at + count) == unit + count
+                && latest(unit + count) == copy + count) {
+            count++;
+        }
+        return count;
     }
 
     /** Returns the latest copy of a unit, or the unit itself if it was never copied. */
     int latest(int unit) {
-        return find(latest, find(originals, unit));
+        int original = original(unit);
+        return original + link(original);
+    }
+
+    private int original(int unit) {
+        return unit + Math.min(0, link(unit));
+    }
+
+    private int link(int unit) {
+        return unit >= 0 && unit < links.size() ? links.get(unit) : 0;
     }
 
     /**
@@ -82,8 +99,8 @@ final class Copies {
             if (before(here, step) < step) {
                 break;
             }
-            Map.Entry<Integer, Range> copied = sources.floorEntry(here);
-            int first = Math.max(step, copied == null ? 0 : copied.getKey() + copied.getValue().count());
+            int copied = starts.lowerBound(here + 1) - 1;
+            int first = Math.max(step, copied < 0 ? 0 : ends.get(copied));
             at -= 1 + Math.max(0, Math.min(here - first, units.consecutiveBefore(at)));
         }
         return at;
@@ -101,54 +118,10 @@ final class Copies {
     /* Returns what a unit was before an event: the unit itself, or the unit it is a copy of if it was copied later. */
     private int before(int unit, int event) {
         int then = unit;
-        int source = find(sources, then);
-        while (then >= event && source != then) {
-            then = source;
-            source = find(sources, then);
+        while (then >= event && link(then) < 0) {
+            int copied = starts.lowerBound(then + 1) - 1;
+            then += sources.get(copied) - starts.get(copied);
         }
         return then;
-    }
-
-    private static int find(NavigableMap<Integer, Range> ranges, int unit) {
-        Map.Entry<Integer, Range> entry = ranges.floorEntry(unit);
-        if (entry == null) {
-            return unit;
-        }
-        int from = entry.getKey();
-        Range range = entry.getValue();
-        return unit - from < range.count() ? range.to() + (unit - from) : unit;
-    }
-
-    /* Returns how many units from one on have consecutive counterparts. */
-    private static int extent(NavigableMap<Integer, Range> ranges, int unit) {
-        Map.Entry<Integer, Range> entry = ranges.floorEntry(unit);
-        int rest = entry == null ? 0 : entry.getKey() + entry.getValue().count() - unit;
-        if (rest > 0) {
-            return rest;
-        }
-        Map.Entry<Integer, Range> next = ranges.ceilingEntry(unit);
-        return next == null ? Integer.MAX_VALUE : next.getKey() - unit;
-    }
-
-    private static void put(NavigableMap<Integer, Range> ranges, int unit, int to, int count) {
-        int end = unit + count;
-        Map.Entry<Integer, Range> entry = ranges.floorEntry(end - 1);
-        for (; entry != null; entry = ranges.floorEntry(end - 1)) {
-            int from = entry.getKey();
-            Range range = entry.getValue();
-            if (from + range.count() > end) {
-                ranges.put(end, new Range(range.to() + end - from, from + range.count() - end));
-            }
-            if (from >= unit) {
-                ranges.remove(from);
-            } else if (from + range.count() >= unit && range.to() + unit - from == to) {
-                ranges.put(from, new Range(range.to(), end - from));
-                return;
-            } else {
-                ranges.put(from, new Range(range.to(), Math.min(range.count(), unit - from)));
-                break;
-            }
-        }
-        ranges.put(unit, new Range(to, count));
     }
 }

@@ -28,7 +28,7 @@ final class SpanTree {
     static final int EVER_DELETED = 1;
 
     /** The most units that {@link #isolate} leaves in one of the next spans. */
-    private static final int MAX_REST = 1024;
+    private static final int MAX_REST = 256;
     /** Arrays more than this many times larger than needed are shrunk. */
     private static final int MAX_EXCESS = 4;
 

@@ -76,8 +76,8 @@ public final class TextHistory {
     }
 
     /**
-     * Returns the change that restores some units of the current text and deletes others. Both lists must be sorted and
-     * without duplicates.
+     * Returns the change that restores some units of the current text and deletes others. Both lists must be without
+     * duplicates.
      */
     TextChange change(IntList back, IntList away, UnitHistory.Place place, InsertedUnits inserted) {
         TextEdits edits = new TextEdits(inserted);

@@ -80,7 +80,7 @@ public final class TextUndoManager extends UndoManager<TextChange> {
         return TextChange.of(done, document.chars().chars());
     }
 
-    /* Finds the units and the marks of a step, in ascending order. Units that it has inserted itself are not `deleted`. */
+    /* Finds the units and the marks of a step, in the order of its events. Units that it has inserted itself are not `deleted`. */
     private void collect(Step step, IntList inserted, IntList deleted, IntList marked) {
         UnitHistory units = history.units();
         OperationLog log = document.log();
@@ -102,22 +102,20 @@ public final class TextUndoManager extends UndoManager<TextChange> {
                 }
             }
         }
-        deleted.sort();
     }
 
-    /* Returns the latest copies of those units that the text has, in ascending order. */
+    /* Returns the latest copies of those units that the text has. */
     private IntList visibleCopies(IntList all) {
         UnitHistory units = history.units();
         IntList visible = new IntList();
         for (int i = 0; i < all.size();) {
             int copy = copies.latest(all.get(i));
-            int count = all.consecutive(i, Math.min(copies.alike(all.get(i)), units.alike(copy)));
+            int count = copies.alike(all, i, units.alike(copy));
             if (units.isVisible(copy)) {
                 visible.addRange(copy, count);
             }
             i += count;
         }
-        visible.sort();
         return visible;
     }
 
@@ -129,8 +127,7 @@ public final class TextUndoManager extends UndoManager<TextChange> {
             int unit = deleted.get(i);
             int copy = copies.latest(unit);
             boolean wanted = units.deletions(unit) == 1 && !units.isVisible(copy);
-            int count = deleted.consecutive(i,
-                    Math.min(copies.alike(unit), Math.min(units.alike(unit), units.alike(copy))));
+            int count = copies.alike(deleted, i, Math.min(units.alike(unit), units.alike(copy)));
             if (wanted) {
                 back.addRange(unit, count);
             }

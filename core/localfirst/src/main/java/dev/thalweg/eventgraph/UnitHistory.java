@@ -189,7 +189,7 @@ final class UnitHistory {
         return rest;
     }
 
-    /* Groups sorted units into pieces, each inside one span. */
+    /* Groups consecutive units into pieces, each inside one span. */
     private void addPieces(IntList units, boolean insert, List<Piece> pieces) {
         int i = 0;
         while (i < units.size()) {
@@ -201,8 +201,8 @@ final class UnitHistory {
     }
 
     /**
-     * Computes the change of the current text that restores some units and deletes others. Both lists must be sorted
-     * and without duplicates.
+     * Computes the change of the current text that restores some units and deletes others. Both lists must be
+     * without duplicates.
      */
     void change(IntList back, IntList away, Place place, Edits edits) {
         catchUp();

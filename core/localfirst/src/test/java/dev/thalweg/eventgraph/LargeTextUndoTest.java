@@ -2,6 +2,7 @@ package dev.thalweg.eventgraph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Steps that change each line of a text that was pasted at once. */
@@ -28,5 +29,16 @@ class LargeTextUndoTest {
         undo.redo();
         assertThat(text.text()).isEqualTo(pasted.replace("brass", "steel"));
         history.units().check();
+    }
+
+    /* Each split of a leaf records the new leaf of all units of the spans that it moves. */
+    @Test
+    void theFirstDeletionLeavesNoLongSpanBehindIt() {
+        TextDocument text = new TextDocument("ann");
+        text.insert(0, LINE.repeat(2_000));
+        text.delete(11, 5);
+        UnitHistory units = new TextHistory(text).units();
+        assertThat(IntStream.range(0, 2_000 * LINE.length()).map(units::alike).max().orElseThrow())
+                .isLessThanOrEqualTo(256);
     }
 }
