@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,32 @@ class CollectionsTest {
 
     private static boolean removeSome(Collection<Integer> values) {
         return values.removeIf(value -> value % 7 == 0);
+    }
+
+    @Test
+    void aSortedListNeedsOneComparisonForEachItem() {
+        List<Integer> list = new dev.thalweg.web.natives.util.ArrayList<>(IntStream.range(0, 1000).boxed().toList());
+        int[] comparisons = {0};
+        list.sort((one, other) -> {
+            comparisons[0]++;
+            return one - other;
+        });
+        assertThat(comparisons[0]).isLessThan(list.size());
+    }
+
+    @Test
+    void removingManyItemsDoesNotMoveTheRestForEach() {
+        int[] moved = {0};
+        List<Integer> list = new dev.thalweg.web.natives.util.ArrayList<>(IntStream.range(0, 1000).boxed().toList()) {
+            @Override
+            public Integer remove(int index) {
+                moved[0] += size() - index;
+                return super.remove(index);
+            }
+        };
+        assertThat(list.removeIf(number -> number % 2 == 0)).isTrue();
+        assertThat(list).hasSize(500);
+        assertThat(moved[0]).isLessThan(1000);
     }
 
     @RepeatedTest(50)

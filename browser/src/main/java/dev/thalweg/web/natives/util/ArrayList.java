@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.RandomAccess;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A smaller implementation of {@link java.util.ArrayList}. */
@@ -81,6 +82,22 @@ public class ArrayList<E> extends AbstractList<E> implements RandomAccess {
         return gone;
     }
 
+    /* The inherited method moves the rest of the list for each removed item. */
+    @Override
+    public boolean removeIf(Predicate<? super E> filter) {
+        Object[] kept = new Object[size];
+        int count = 0;
+        for (int i = 0; i < size; i++) {
+            if (!filter.test((E) items[i])) {
+                kept[count++] = items[i];
+            }
+        }
+        boolean changed = count < size;
+        items = kept;
+        size = count;
+        return changed;
+    }
+
     @Override
     public void clear() {
         Arrays.fill(items, 0, size, null);
@@ -98,6 +115,10 @@ public class ArrayList<E> extends AbstractList<E> implements RandomAccess {
         if (half > from) {
             sort(order, from, half);
             sort(order, half, to);
+            if (order.compare((E) items[half], (E) items[half - 1]) >= 0) {
+                // Most lists are sorted already.
+                return;
+            }
             Object[] left = Arrays.copyOfRange(items, from, half);
             int right = half;
             int at = from;
