@@ -27,8 +27,8 @@ public final class JsonDepth {
             if (levels == 0) {
                 return true;
             }
-            for (JsonValue element : array.values()) {
-                if (exceeds(element, levels - 1)) {
+            for (int i = 0; i < array.size(); i++) {
+                if (exceeds(array.get(i), levels - 1)) {
                     return true;
                 }
             }

@@ -125,8 +125,8 @@ public final class JsonWriter {
             }
             case JsonArray array -> {
                 beginArray();
-                for (JsonValue element : array.values()) {
-                    value(element);
+                for (int i = 0; i < array.size(); i++) {
+                    value(array.get(i));
                 }
                 endArray();
             }

@@ -83,10 +83,11 @@ record OutboundMessage(
                     ? metadata(null, batchId, joined, -1, operations.get(0).metadata(), forRules)
                     : metadata(null, batchId, joined, operations.size(), null, forRules);
             int chunk = features.compression() ? OpCompressor.chunk(maxMessageSize) : 0;
-            boolean tooLarge = 2 * text.length() + ENVELOPE > maxMessageSize && characters(text) > maxMessageSize
+            boolean tooLarge = chunk > 0 && text.length() >= OpCompressor.COMPRESS_FROM
+                    || 2 * text.length() + ENVELOPE > maxMessageSize && characters(text) > maxMessageSize
                     || 3 * text.length() + ENVELOPE > Submissions.MAX_BATCH_BYTES
                             && bytes(text) > Submissions.MAX_BATCH_BYTES;
-            if (chunk > 0 && (tooLarge || text.length() >= OpCompressor.COMPRESS_FROM)) {
+            if (chunk > 0 && tooLarge) {
                 List<OutboundMessage> packed = OpCompressor.pack(text, metadata, chunk);
                 return new Batch(packed.size() - 1, packed);
             }
