@@ -63,6 +63,7 @@ class ProgramsTest {
         assertThat(folder.resolve("small.mjs")).content().contains(".lastIndexOf(", ".charCodeAt.call(");
     }
 
+    @Tag("gate")
     @Test
     void viewsFindAKeyWithAsFewComparisonsAsOnTheJvm() throws Exception {
         assertThat(run("small.mjs", "console.log(tides.lookUp(1000));").lines()).containsExactly(Tides.lookUp(1000));
