@@ -17,8 +17,10 @@ import dev.thalweg.text.internal.DecisionChecksum;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +35,8 @@ public final class SuggestionDecisions {
     private final List<Sequence> strings = new ArrayList<>(1);
     /* For each value of the key, the characters that the batch has given it, by their position. */
     private final Map<JsonObject, Map<Integer, Named>> named = new HashMap<>();
-    /* The attributes that the batch has written together with the key, as the undo of a decision does. */
-    private final List<JsonObject> restored = new ArrayList<>(0);
+    /* The ids of the tags that the batch has written together with the key, as the undo of a decision does. */
+    private final Set<String> restored = new HashSet<>();
     private boolean outdated;
 
     private SuggestionDecisions() {}
@@ -77,11 +79,11 @@ public final class SuggestionDecisions {
 
     private void inspect(Sequence string, SequenceEdit edit, List<Run> runs) {
         if (edit instanceof SequenceEdit.Insert insert && insert.properties().has(SuggestionKeys.DECIDED)) {
-            restored.add(insert.properties());
+            addRestored(insert.properties());
         } else if (edit instanceof SequenceEdit.Annotate annotate
                 && annotate.values().get(SuggestionKeys.DECIDED) instanceof JsonObject decided) {
             if (annotate.values().size() > 1) {
-                restored.add(annotate.values());
+                addRestored(annotate.values());
             }
             int position = annotate.start();
             for (Run run : runs) {
@@ -95,6 +97,15 @@ public final class SuggestionDecisions {
             runs.forEach(run -> outdated |= namesReplacedUser(annotate.values(), run.properties()));
         } else if (edit instanceof SequenceEdit.Annotate annotate && !string.copies.restoring) {
             runs.forEach(run -> outdated |= !run.removed() && replacesFormat(annotate.values(), run.properties()));
+        }
+    }
+
+    private void addRestored(JsonObject written) {
+        for (int i = 0; i < written.size(); i++) {
+            JsonObject tag = SuggestionKeys.tag(written, written.name(i));
+            if (tag != null) {
+                restored.add(SuggestionKeys.id(tag));
+            }
         }
     }
 
@@ -126,7 +137,7 @@ public final class SuggestionDecisions {
     /* An undo repeats the length and the checksum of its decision, which do not count then. */
     private boolean hasChanged(JsonObject decided, Map<Integer, Named> byPosition) {
         String id = SuggestionKeys.id(decided);
-        if (restored.stream().anyMatch(written -> SuggestionKeys.hasTag(written, id))) {
+        if (restored.contains(id)) {
             return false;
         }
         JsonArray given = decided.get("checksum") instanceof JsonArray array && array.size() > 0 ? array : null;
