@@ -128,8 +128,11 @@ class ReleasedRebuildTest {
     @Order(1) // Another test edits the document, after which the service may write an ordinary summary.
     void summariesWithoutEditsAreNoVersions() throws Exception {
         assertThat(latestSummary("other").body()).contains("Thalweg (no edits)");
-        assertThat(result(client.versions("article-viewed"))).as("the new document, and the summary of its edits")
-                .hasSize(2);
+        // The token of a user would refresh the document. That adds the marks of the link, and so leads to a version.
+        try (ThalwegClient backend = application.context().getBean(EmbeddedService.class).client("backend")) {
+            assertThat(result(backend.versions("article-viewed"))).as("the new document, and the summary of its edits")
+                    .hasSize(2);
+        }
     }
 
     @Test
