@@ -55,6 +55,7 @@ class BadWordFilesTest extends WordFixture {
                 "bytes in one tag", TestFiles.file("<w:p a='" + "x".repeat(40_000_000) + "'/>"),
                 "elements and attributes", TestFiles.file(paragraph("", "<w:t>x</w:t>".repeat(2_000_000))),
                 "characters", TestFiles.file(paragraph("", run("x".repeat(10_000))).repeat(200)),
+                "characters, and the limit is 1000000", TestFiles.file(paragraph("", run("x".repeat(60_000_000)))),
                 "paragraphs", TestFiles.file("<w:p/>".repeat(1_000_000)),
                 "different names",
                 TestFiles.file(IntStream.range(0, 9_000).mapToObj(i -> "<a" + i + "/>").collect(Collectors.joining())),

@@ -9,7 +9,7 @@ public enum Limit {
     XML(64_000_000, "bytes of XML"),
     TAG(4_000_000, "bytes in one tag"),
     NAMES(5_000, "different names in the XML of one part"),
-    NODES(1_000_000, "elements and attributes in its styles, notes, comments and largest table"),
+    NODES(1_000_000, "elements and attributes in its styles, notes, comments and largest paragraph or table"),
     PATCHED_NODES(2_000_000, "elements and texts in the parts that a redline changes"),
     UNPACKED(512_000_000, "bytes in all its parts"),
     PICTURE(32_000_000, "bytes in one picture"),

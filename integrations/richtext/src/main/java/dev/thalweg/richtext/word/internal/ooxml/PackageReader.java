@@ -235,6 +235,9 @@ public final class PackageReader {
                 } else if (reader.isStartElement()) {
                     children.add(element(depth + 1));
                 } else if (reader.isCharacters() && children.isEmpty()) {
+                    if (name.equals("t") || name.equals("delText")) {
+                        InputLimits.STANDARD.checkLength((long) text.length() + reader.getTextLength());
+                    }
                     hold(reader.getTextLength());
                     text.append(reader.getTextCharacters(), reader.getTextStart(), reader.getTextLength());
                 }
