@@ -7,7 +7,9 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.internal.BinaryHttp;
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.buffer.Buffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +32,8 @@ public record RestRequest(String method, List<String> path, Map<String, String> 
         String body, byte @Nullable [] bytes) {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final JsonLimits BODY = new JsonLimits(256, 128 * 1024 * 1024);
+    /* Further ones are ignored. Each takes far more memory than its text. */
+    private static final int MAX_FIELDS = 1024;
 
     /** Reads a request without its body. */
     public static RestRequest read(String method, String uri, Map<String, String> headers) throws ProtocolException {
@@ -94,28 +98,17 @@ public record RestRequest(String method, List<String> path, Map<String, String> 
     }
 
     private RestRequest unwrapped() throws ProtocolException {
-        String inner = method;
-        String text = "";
+        Map<String, List<String>> fields = form(body);
         Map<String, String> all = new LinkedHashMap<>(headers);
-        for (Map.Entry<String, String> field : form(body)) {
-            switch (field.getKey()) {
-                case "method" -> inner = field.getValue().toUpperCase(Locale.ROOT);
-                case "body" -> text = field.getValue();
-                case "header" -> {
-                    int colon = field.getValue().indexOf(':');
-                    if (colon < 1) {
-                        throw new ProtocolException("header must be a name, a colon and a value, was '"
-                                + field.getValue() + "'");
-                    }
-                    all.put(field.getValue().substring(0, colon).strip().toLowerCase(Locale.ROOT),
-                            field.getValue().substring(colon + 1).strip());
-                }
-                default -> {
-                    // Unknown fields are ignored.
-                }
+        for (String header : fields.getOrDefault("header", List.of())) {
+            int colon = header.indexOf(':');
+            if (colon < 1) {
+                throw new ProtocolException("header must be a name, a colon and a value, was '" + header + "'");
             }
+            all.put(header.substring(0, colon).strip().toLowerCase(Locale.ROOT), header.substring(colon + 1).strip());
         }
-        return new RestRequest(inner, path, query, all, text, null);
+        return new RestRequest(fields.getOrDefault("method", List.of(method)).getLast().toUpperCase(Locale.ROOT), path,
+                query, all, fields.getOrDefault("body", List.of("")).getLast(), null);
     }
 
     /** Returns the body as a JSON object. */
@@ -146,38 +139,35 @@ public record RestRequest(String method, List<String> path, Map<String, String> 
         List<String> segments = new ArrayList<>();
         for (String segment : path.split("/", -1)) {
             if (!segment.isEmpty()) {
-                segments.add(decode(segment, path));
+                String decoded = Percent.decode(segment);
+                if (decoded == null) {
+                    throw new ProtocolException("bad percent-encoding in " + path);
+                }
+                segments.add(decoded);
             }
         }
         return segments;
     }
 
-    private static List<Map.Entry<String, String>> form(String text) throws ProtocolException {
-        List<Map.Entry<String, String>> fields = new ArrayList<>();
-        for (String pair : text.split("&", -1)) {
-            if (!pair.isEmpty()) {
-                int equals = pair.indexOf('=');
-                String name = equals < 0 ? pair : pair.substring(0, equals);
-                String value = equals < 0 ? "" : pair.substring(equals + 1);
-                fields.add(Map.entry(decode(name.replace('+', ' '), name), decode(value.replace('+', ' '), name)));
+    private static Map<String, List<String>> form(String text) throws ProtocolException {
+        try {
+            Map<String, List<String>> fields = new QueryStringDecoder(text, StandardCharsets.UTF_8, false, MAX_FIELDS,
+                    true)
+                    .parameters();
+            // The decoder replaces bytes that are not UTF-8.
+            if (fields.values().stream().flatMap(List::stream).noneMatch(value -> value.indexOf('\uFFFD') >= 0)
+                    || Percent.decode(text) != null) {
+                return fields;
             }
+        } catch (IllegalArgumentException e) {
+            // Its message has the whole text.
         }
-        return fields;
+        throw new ProtocolException("bad percent-encoding in the parameters");
     }
 
-    private static Map<String, String> firsts(List<Map.Entry<String, String>> fields) {
+    private static Map<String, String> firsts(Map<String, List<String>> fields) {
         Map<String, String> firsts = new LinkedHashMap<>();
-        for (Map.Entry<String, String> field : fields) {
-            firsts.putIfAbsent(field.getKey(), field.getValue());
-        }
+        fields.forEach((name, values) -> firsts.put(name, values.getFirst()));
         return firsts;
-    }
-
-    private static String decode(String text, String where) throws ProtocolException {
-        String decoded = Percent.decode(text);
-        if (decoded == null) {
-            throw new ProtocolException("bad percent-encoding in " + where);
-        }
-        return decoded;
     }
 }

@@ -36,6 +36,14 @@ class RestRequestTest {
     }
 
     @Test
+    void readsOnlyTheFirstFieldsOfAForm() throws Exception {
+        RestRequest request = RestRequest.read("POST", "/", RESTLESS,
+                "body=a;%EF%BF%BD&" + "x&".repeat(2000) + "method=GET");
+        assertThat(request.body()).isEqualTo("a;\uFFFD");
+        assertThat(request.method()).isEqualTo("POST");
+    }
+
+    @Test
     void acceptsAFormWithoutTheRestlessToken() throws Exception {
         RestRequest request = RestRequest.read("POST", "/", Map.of("content-type", "application/x-www-form-urlencoded"),
                 "method=GET");
@@ -47,6 +55,8 @@ class RestRequestTest {
     void rejectsInvalidEncodings() {
         assertThatThrownBy(() -> RestRequest.read("GET", "/%zz", Map.of(), "")).isInstanceOf(ProtocolException.class);
         assertThatThrownBy(() -> RestRequest.read("GET", "/?a=%", Map.of(), "")).isInstanceOf(ProtocolException.class);
+        assertThatThrownBy(() -> RestRequest.read("GET", "/?a=%FF", Map.of(), ""))
+                .isInstanceOf(ProtocolException.class);
         assertThatThrownBy(() -> RestRequest.read("POST", "/", RESTLESS, "header=nocolon"))
                 .isInstanceOf(ProtocolException.class).hasMessageContaining("nocolon");
     }
