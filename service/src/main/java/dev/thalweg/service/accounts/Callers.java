@@ -3,6 +3,8 @@ package dev.thalweg.service.accounts;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.service.accounts.AccountStore.SignedIn;
+import io.netty.handler.codec.http.cookie.Cookie;
+import io.netty.handler.codec.http.cookie.ServerCookieDecoder;
 import java.net.URI;
 import java.sql.SQLException;
 import java.util.Locale;
@@ -88,12 +90,8 @@ final class Callers {
 
     /** Returns the value of a cookie, or null. */
     static @Nullable String cookie(Request request, String name) {
-        for (String cookie : request.headers().getOrDefault("cookie", "").split(";", -1)) {
-            if (cookie.strip().startsWith(name + "=")) {
-                return cookie.strip().substring(name.length() + 1);
-            }
-        }
-        return null;
+        return ServerCookieDecoder.LAX.decodeAll(request.headers().getOrDefault("cookie", "")).stream()
+                .filter(cookie -> cookie.name().equals(name)).map(Cookie::value).findFirst().orElse(null);
     }
 
     /** Returns a response that sets the cookie, or removes it if there is no token. */
