@@ -1,6 +1,7 @@
 package dev.thalweg.server.http;
 
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.http.internal.quota.JsonMemory;
 import dev.thalweg.server.http.internal.socket.ClientPeer;
 import dev.thalweg.server.http.internal.socket.SocketContext;
 import dev.thalweg.server.http.internal.socket.SocketPeer;
@@ -67,9 +68,12 @@ public final class EndpointSocket {
         return context.limits().getInt(Limit.MAX_FRAME);
     }
 
-    /** Handles a message in JSON if there is memory for its values, and otherwise closes the connection. */
+    /**
+     * Handles a message in JSON if there is memory for its values, also for those of JSON in its strings, and otherwise
+     * closes the connection.
+     */
     public void parse(String message, Runnable handler) {
-        context.parse(peer, message, handler);
+        context.parse(peer, JsonMemory.withStrings(message), handler);
     }
 
     /** Sends a frame as it is. */

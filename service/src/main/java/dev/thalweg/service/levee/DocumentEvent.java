@@ -146,8 +146,8 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
     private static DocumentEvent signal(JsonObject event, Serializer serializer, String topic)
             throws ProtocolException {
         Signal signal = Signal.read(event);
-        JsonObject payload = JsonObject.builder().put("clientId", event.require("clientId"))
-                .put("content", SignalContent.read(signal.content())).build();
+        RawJson payload = new RawJson(new JsonWriter().beginObject().name("clientId").value(event.require("clientId"))
+                .name("content").raw(SignalContent.read(signal.content())).endObject().toString());
         String subject = signal.clientId();
         JsonObject body = JsonObject.EMPTY;
         if (subject == null) {
@@ -157,8 +157,8 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
                 subject = body.string("clientId");
             }
         }
-        return new DocumentEvent("signal", List.of(frame(serializer, topic, "signal", RawJson.of(payload))), subject,
-                Map.of(), body);
+        return new DocumentEvent("signal", List.of(frame(serializer, topic, "signal", payload)), subject, Map.of(),
+                body);
     }
 
     /* Levee's tests expect a list, its client the members of the rejection itself. */

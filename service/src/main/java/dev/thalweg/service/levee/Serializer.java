@@ -1,12 +1,6 @@
 package dev.thalweg.service.levee;
 
-import dev.thalweg.json.JsonArray;
-import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonNull;
-import dev.thalweg.json.JsonNumber;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonString;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
@@ -43,7 +37,7 @@ enum Serializer {
                         packer.packString(text);
                     }
                 }
-                pack(packer, ForwardedJson.read(message.payload()));
+                JsonPacker.pack(message.payload(), packer);
                 return Frame.binary(packer.toByteArray());
             } catch (IOException | ProtocolException e) {
                 throw new IllegalStateException("cannot encode " + message.event(), e);
@@ -59,36 +53,6 @@ enum Serializer {
     }
 
     abstract Frame write(PhoenixMessage message);
-
-    /* Integers over 32 bits are floating-point numbers: as BigInt values they would end the client's process. */
-    private static void pack(MessageBufferPacker packer, JsonValue value) throws IOException {
-        switch (value) {
-            case JsonNull nothing -> packer.packNil();
-            case JsonBoolean bool -> packer.packBoolean(bool.value());
-            case JsonNumber number -> {
-                double exact = number.value();
-                if (exact == (int) exact) {
-                    packer.packInt((int) exact);
-                } else {
-                    packer.packDouble(exact);
-                }
-            }
-            case JsonString string -> packer.packString(string.value());
-            case JsonArray array -> {
-                packer.packArrayHeader(array.size());
-                for (JsonValue element : array.values()) {
-                    pack(packer, element);
-                }
-            }
-            case JsonObject object -> {
-                packer.packMapHeader(object.size());
-                for (int i = 0; i < object.size(); i++) {
-                    packer.packString(object.name(i));
-                    pack(packer, object.value(i));
-                }
-            }
-        }
-    }
 
     /** Reads a message in MessagePack. */
     static PhoenixMessage unpack(byte[] bytes) throws ProtocolException {

@@ -1,8 +1,11 @@
 package dev.thalweg.service.levee;
 
+import dev.thalweg.json.JsonLimits;
+import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 
 /**
  * The content of signals. Clients of Levee may send any JSON value, but Fluid's clients accept only texts. A value that
@@ -18,15 +21,18 @@ final class SignalContent {
         return content instanceof JsonString text ? text.value() : content.toJson() + MARK;
     }
 
-    static JsonValue read(String text) {
-        if (text.endsWith(MARK)) {
-            try {
-                return JsonValue.parse(text);
-            } catch (ProtocolException e) {
-                // A text that only ends like a value.
-                return new JsonString(text);
+    /** Returns the content as JSON. It creates no values, because each node that has a recipient would need their memory. */
+    static RawJson read(String text) {
+        try {
+            if (text.endsWith(MARK)) {
+                JsonReader reader = new JsonReader(text, JsonLimits.DEFAULT);
+                RawJson value = reader.raw();
+                reader.end();
+                return value;
             }
+        } catch (ProtocolException e) {
+            // A text that only ends like a value.
         }
-        return new JsonString(text);
+        return RawJson.of(new JsonString(text));
     }
 }

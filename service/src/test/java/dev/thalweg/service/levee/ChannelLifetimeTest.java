@@ -88,6 +88,16 @@ class ChannelLifetimeTest {
     }
 
     @Test
+    void theValuesInsideASignalCount() throws Exception {
+        try (PhoenixClient client = open("plan")) {
+            client.push("phx_join", "{}");
+            String signal = "{\"clientId\":\"" + connect(client, "plan") + "\",\"contentBatches\":[\"%s\"]}";
+            client.push("submitSignal", signal.formatted("\\u007b\\\"content\\\":[" + "[7],".repeat(60_000) + "0]}"));
+            assertThatThrownBy(() -> client.next("never")).hasMessageContaining("too many values");
+        }
+    }
+
+    @Test
     void onlyAWriterThatIsBehindLeavesTheQuorum() throws Exception {
         try (PhoenixClient quiet = open("quiet")) {
             quiet.push("phx_join", "{}");

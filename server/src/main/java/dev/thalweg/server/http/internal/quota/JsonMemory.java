@@ -1,5 +1,9 @@
 package dev.thalweg.server.http.internal.quota;
 
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+
 /**
  * Estimates the heap that the values of a JSON text take when it is parsed, without parsing it. Many small values take
  * up to thirty times the length of their text.
@@ -11,6 +15,7 @@ public final class JsonMemory {
     private static final int NAME = 32;
     private static final int NUMBER = 24;
     private static final int ELEMENT = 12;
+    private static final int SHORT_STRING = 10_000;
 
     private JsonMemory() {}
 
@@ -34,6 +39,28 @@ public final class JsonMemory {
             inNumber = digit || inNumber && c == '.';
         }
         return bytes;
+    }
+
+    /** Returns the estimate for a text whose strings may be JSON too, and are parsed one at a time. */
+    public static long withStrings(String text) {
+        long largest = 0;
+        for (int start = text.indexOf('"'), end; start >= 0; start = text.indexOf('"', end + 1)) {
+            end = endOfString(text, start);
+            if (end - start > SHORT_STRING && end < text.length()) {
+                largest = Math.max(largest, inString(text.substring(start, end + 1)));
+            }
+        }
+        return of(text) + largest;
+    }
+
+    private static long inString(String literal) {
+        try {
+            String content = JsonCasts.string(JsonValue.parse(literal), "a string").stripLeading();
+            return content.startsWith("{") || content.startsWith("[") ? of(content) : 0;
+        } catch (ProtocolException e) {
+            // The parser of the whole text stops here, too.
+            return 0;
+        }
     }
 
     private static int endOfString(String text, int start) {

@@ -34,7 +34,11 @@ public record SocketContext(ResourceLimits limits, Budgets budgets, TokenCheck t
 
     /** Handles a message in JSON if there is memory for its values, and otherwise closes its connection. */
     public void parse(ClientPeer peer, String message, Runnable handler) {
-        long bytes = JsonMemory.of(message);
+        parse(peer, JsonMemory.of(message), handler);
+    }
+
+    /** Does the same with an estimate from {@link JsonMemory}. */
+    public void parse(ClientPeer peer, long bytes, Runnable handler) {
         Quota memory = budgets.messageMemory();
         if (bytes <= UNCOUNTED_BYTES) {
             handler.run();
