@@ -68,6 +68,21 @@ class ManyValuesTest {
     }
 
     @Test
+    void theValuesOfANewDocumentAreLimitedAlsoInsideAString() throws Exception {
+        String summary = "{\"type\":1,\"tree\":{\".protocol\":{\"type\":1,\"tree\":{\"quorumValues\":"
+                + "{\"type\":2,\"content\":\"" + lists(300_000) + "\"}}}}}";
+        try (TestServer large = TestServer.start(new MemoryStore(), ServerSettings.of(ServerOptions.DEFAULT))) {
+            for (String members : List.of("\"summary\":" + summary,
+                    "\"summary\":{\"type\":\"tree\",\"entries\":[]},\"values\":" + lists(300_000))) {
+                HttpResponse<String> response = large.post("/documents/tinylicious", TOKEN,
+                        "{\"id\":\"doc\"," + members + "}");
+                assertThat(response.statusCode()).as(response.body()).isEqualTo(413);
+                assertThat(response.body()).contains("1200003 characters, the limit is 1048576");
+            }
+        }
+    }
+
+    @Test
     void aMessageWithTooManyValuesClosesItsSocket() throws Exception {
         try (RawClient client = RawClient.open(server)) {
             client.send("42[\"connect_document\"," + lists(60_000) + "]");

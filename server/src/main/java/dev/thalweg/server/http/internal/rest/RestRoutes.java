@@ -223,8 +223,8 @@ public final class RestRoutes {
         return RestResponse.created(created(request, body, claims, id));
     }
 
-    private static ProtocolState initialState(JsonObject body) throws ProtocolException {
-        return body.has("values") ? ProtocolState.initial(ProtocolState.readValues(body.array("values")))
+    private static ProtocolState initialState(JsonObject body) throws ProtocolException, Refusal {
+        return body.has("values") ? SummaryTreeJson.initialState(body.array("values").toJson())
                 : ProtocolState.initial();
     }
 

@@ -2,6 +2,7 @@ package dev.thalweg.server.http.internal.rest;
 
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -28,6 +29,8 @@ import java.util.Set;
  */
 final class SummaryRoutes {
     private static final String LATEST = "latest";
+    /* Any writer can upload a tree with such a blob, which has two numbers. */
+    private static final JsonLimits ATTRIBUTES = new JsonLimits(8, 65_536);
     /* Blobs up to this total size in bytes are part of a response. Drivers request others one by one. */
     private static final int MAX_BLOBS = 16 * 1024 * 1024;
 
@@ -81,7 +84,7 @@ final class SummaryRoutes {
     static int sequenceNumber(SummaryStore objects, List<SummaryStore.Listed> parts) throws ProtocolException {
         for (SummaryStore.Listed part : parts) {
             if (part.path().equals(ProtocolState.FOLDER + "/attributes")) {
-                return JsonCasts.object(JsonValue.parse(objects.blob(part.id()).leaf().text()), part.path())
+                return JsonCasts.object(JsonValue.parse(objects.blob(part.id()).leaf().text(), ATTRIBUTES), part.path())
                         .integer("sequenceNumber", 0, Integer.MAX_VALUE);
             }
         }

@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.sequencing.SequencerLimits;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
@@ -35,7 +36,7 @@ final class SummaryTreeJson {
     }
 
     /** Reads the summary of a new document. */
-    static Parts read(JsonObject summary) throws ProtocolException {
+    static Parts read(JsonObject summary) throws ProtocolException, Refusal {
         SummaryNode.Tree all = tree(summary, 0);
         SummaryNode.Tree protocol = all.tree(ProtocolState.FOLDER);
         String values = protocol == null ? null : protocol.text("quorumValues");
@@ -45,9 +46,22 @@ final class SummaryTreeJson {
             rest.remove(ProtocolState.FOLDER);
             content = new SummaryNode.Tree(rest);
         }
-        return new Parts(content, values == null ? ProtocolState.initial()
-                : ProtocolState.initial(ProtocolState.readValues(JsonCasts.array(JsonValue.parse(values),
-                        "quorumValues"))));
+        return new Parts(content, values == null ? ProtocolState.initial() : initialState(values));
+    }
+
+    /**
+     * Reads the first values of a quorum.
+     *
+     * @throws Refusal if they are larger than a proposal can be. Each load of the document parses them again
+     */
+    static ProtocolState initialState(String values) throws ProtocolException, Refusal {
+        int limit = SequencerLimits.DEFAULT.maxMessageSize();
+        if (values.length() > limit) {
+            throw new Refusal(413,
+                    "The values of the quorum have " + values.length() + " characters, the limit is " + limit);
+        }
+        return ProtocolState
+                .initial(ProtocolState.readValues(JsonCasts.array(JsonValue.parse(values), "quorumValues")));
     }
 
     private static SummaryNode.Tree tree(JsonObject tree, int depth) throws ProtocolException {
