@@ -70,6 +70,23 @@ public final class DocumentTokens {
          * @throws ServiceException if it cannot be opened
          */
         List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes, boolean endsRequest);
+
+        /**
+         * Called instead for the contents that a page requests beside its token.
+         *
+         * @throws ServiceException if it cannot be opened
+         */
+        default void prepareContents(@Nullable String tenantId, String documentId) {}
+    }
+
+    /** What a grant is for. */
+    enum Use {
+        /** A client in the application, whose request goes on. */
+        CLIENT,
+        /** The token of a page. */
+        TOKEN,
+        /** The contents that a page requests beside its token. */
+        CONTENTS
     }
 
     /** Knows the logins whose tokens are revoked at their logout. */
@@ -133,7 +150,7 @@ public final class DocumentTokens {
     String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId, List<String> stated,
             Logins logins) throws Refusal {
         try {
-            Grant grant = grant(user, tenantId, documentId, true);
+            Grant grant = grant(user, tenantId, documentId, Use.TOKEN);
             List<String> scopes = new ArrayList<>(grant.scopes());
             scopes.addAll(stated);
             String token = grant.signer().sign(documentId, grant.user(), scopes,
@@ -155,7 +172,7 @@ public final class DocumentTokens {
 
     /** Decides like {@link #issue}. */
     Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested) throws Refusal {
-        return grant(login, tenantId, requested, false);
+        return grant(login, tenantId, requested, Use.CLIENT);
     }
 
     /**
@@ -220,9 +237,7 @@ public final class DocumentTokens {
                 signer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds)));
     }
 
-    /** @param endsRequest whether the caller's request makes no further queries */
-    Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested,
-            boolean endsRequest) throws Refusal {
+    Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested, Use use) throws Refusal {
         Access access = decide(login, tenantId, requested);
         Authentication user = requireLogin(login);
         DocumentAuthorizer authorizer = access.authorizer();
@@ -246,7 +261,12 @@ public final class DocumentTokens {
         }
         try {
             // Last, because the authorizer may need the connection that this releases.
-            List<String> permitted = preparation.prepare(access.tenantId(), documentId, scopes, endsRequest);
+            List<String> permitted = scopes;
+            if (use == Use.CONTENTS) {
+                preparation.prepareContents(access.tenantId(), documentId);
+            } else {
+                permitted = preparation.prepare(access.tenantId(), documentId, scopes, use == Use.TOKEN);
+            }
             return new Grant(access.tenantId(), access.user(), internal ? scopes : permitted, access.signer());
         } catch (ServiceException e) {
             throw new Refusal(e.failure().code(), e.failure().message());

@@ -55,7 +55,7 @@ final class PageContents {
                             documentId) == null) {
                 return null;
             }
-            DocumentTokens.Grant grant = tokens.grant(user, tenantId, documentId, true);
+            DocumentTokens.Grant grant = tokens.grant(user, tenantId, documentId, DocumentTokens.Use.CONTENTS);
             return read(request.servletRequest(), grant, documentId);
         } catch (DocumentTokens.Refusal refusal) {
             return null;

@@ -15,8 +15,10 @@ import dev.thalweg.spring.internal.rows.RowLinks;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -249,6 +251,17 @@ public final class ServiceBeans {
         return new DocumentTokens(key.issuer, authorizer, properties.user(), properties.tokenLifetime(),
                 InstantSource.system(), () -> service.getObject().hasRules(),
                 resolver == null ? null : new UserTenants(resolver, () -> tenants(service.getObject())),
-                (tenantId, id, scopes, endsRequest) -> links.getObject().prepare(tenantId, id, scopes, endsRequest));
+                new DocumentTokens.Preparation() {
+                    @Override
+                    public List<String> prepare(@Nullable String tenantId, String id, List<String> scopes,
+                            boolean endsRequest) {
+                        return links.getObject().prepare(tenantId, id, scopes, endsRequest);
+                    }
+
+                    @Override
+                    public void prepareContents(@Nullable String tenantId, String id) {
+                        links.getObject().prepareContents(tenantId, id);
+                    }
+                });
     }
 }

@@ -16,6 +16,7 @@ import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.SetupException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,10 +41,13 @@ import org.springframework.util.DigestUtils;
 public final class RowLinks implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     private static final int POLL_MILLIS = 1000;
+    /* Less than a user needs to save a row and to load its page again. */
+    private static final Duration SHARED_FOR = Duration.ofMillis(100);
 
     private final ApplicationContext context;
     private final Map<String, LinkDefinition> definitions = new LinkedHashMap<>();
     private final Map<DocumentKey, OpenForm> open = new ConcurrentHashMap<>();
+    private final SharedPreparations preparations = new SharedPreparations(SHARED_FOR);
     private final LinkThreads threads;
     private final int phase;
     private volatile boolean attached;
@@ -182,12 +186,36 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
     public List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes,
             boolean endsRequest) {
         RunningLink link = linkOf(documentId);
-        if (link != null && endsRequest) {
-            // Otherwise such requests can hold all connections while each waits for a second one.
-            RequestConnections.release();
+        if (link == null) {
+            return scopes;
         }
-        List<String> permitted = link == null ? scopes : link.prepare(
-                tenantId == null ? context.getBean(EmbeddedService.class).tenant() : tenantId, documentId, scopes);
+        DocumentKey document = key(tenantId, documentId);
+        if (!endsRequest) {
+            return existing(link.prepare(document.tenantId(), documentId, scopes));
+        }
+        // Otherwise such requests can hold all connections while each waits for a second one.
+        RequestConnections.release();
+        return existing(preparations.run(document, () -> link.prepare(document.tenantId(), documentId, scopes)));
+    }
+
+    /** Does the same for a page that only reads the contents, unless that has just been done for a token. */
+    public void prepareContents(@Nullable String tenantId, String documentId) {
+        RunningLink link = linkOf(documentId);
+        if (link != null) {
+            DocumentKey document = key(tenantId, documentId);
+            RequestConnections.release();
+            if (!preparations.await(document)) {
+                var unused = existing(link.prepare(document.tenantId(), documentId, List.of()));
+            }
+        }
+    }
+
+    private DocumentKey key(@Nullable String tenantId, String documentId) {
+        return new DocumentKey(tenantId == null ? context.getBean(EmbeddedService.class).tenant() : tenantId,
+                documentId);
+    }
+
+    private static List<String> existing(@Nullable List<String> permitted) {
         if (permitted == null) {
             throw new ServiceException(Failure.permanent(403, "This record does not exist or has been deleted"));
         }
