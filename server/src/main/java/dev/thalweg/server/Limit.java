@@ -141,7 +141,10 @@ public enum Limit {
     MAX_BATCH(Unit.CHARACTERS, 64L * 1024 * 1024),
     /** Time without a further message of an incomplete batch: 60 s, enough for one chunk on a slow mobile network. */
     BATCH_IDLE_TIME(Unit.MILLISECONDS, 60_000),
-    /** Memory for the incomplete batches of all clients, at a byte per character: one sixteenth of the heap. */
+    /**
+     * Memory for the incomplete batches of all clients, at a byte per character: one sixteenth of the heap. The batches
+     * that are being decoded have as much again.
+     */
     BATCH_MEMORY(Unit.BYTES, Runtime.getRuntime().maxMemory() / 16),
 
     // ---- documents in memory only

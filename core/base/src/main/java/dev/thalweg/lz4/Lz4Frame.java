@@ -60,21 +60,9 @@ public final class Lz4Frame {
      * @throws ProtocolException if the frame is not valid, is damaged or exceeds the limit
      */
     public static byte[] decode(byte[] frame, int limit) throws ProtocolException {
-        require(frame, 0, 7);
-        if (Lz4Block.word(frame, 0) != MAGIC) {
-            throw new ProtocolException("lz4: not a frame");
-        }
-        int flags = frame[4] & 0xFF;
-        if ((flags & 0xC0) != VERSION || (flags & (RESERVED | DICTIONARY)) != 0) {
-            throw new ProtocolException("lz4: flags " + flags + " of a frame are not supported");
-        }
-        int header = (flags & CONTENT_SIZE) == 0 ? 6 : 14;
-        require(frame, header, 1);
-        if (frame[header] != (byte) (XxHash32.hash(frame, 4, header) >>> 8)) {
-            throw damaged("header");
-        }
         Lz4Output out = new Lz4Output(frame.length < limit / 4 ? 4 * frame.length : limit, limit);
-        int at = blocks(frame, header + 1, (flags & BLOCK_CHECKSUMS) != 0, out);
+        int at = read(frame, out);
+        int flags = frame[4];
         if ((flags & CONTENT_SIZE) != 0
                 && (Lz4Block.word(frame, 6) != out.size() || Lz4Block.word(frame, 10) != 0)) {
             throw damaged("size");
@@ -90,6 +78,35 @@ public final class Lz4Frame {
             throw damaged("end");
         }
         return out.bytes();
+    }
+
+    /**
+     * Returns the size of the decompressed frame in bytes, without needing memory for it.
+     *
+     * @throws ProtocolException if the frame is not valid or exceeds the limit. Not every damage is noticed
+     */
+    public static int length(byte[] frame, int limit) throws ProtocolException {
+        Lz4Output counter = new Lz4Output.Counter(limit);
+        var unused = read(frame, counter);
+        return counter.size();
+    }
+
+    /* Returns the offset after the last block. */
+    private static int read(byte[] frame, Lz4Output out) throws ProtocolException {
+        require(frame, 0, 7);
+        if (Lz4Block.word(frame, 0) != MAGIC) {
+            throw new ProtocolException("lz4: not a frame");
+        }
+        int flags = frame[4] & 0xFF;
+        if ((flags & 0xC0) != VERSION || (flags & (RESERVED | DICTIONARY)) != 0) {
+            throw new ProtocolException("lz4: flags " + flags + " of a frame are not supported");
+        }
+        int header = (flags & CONTENT_SIZE) == 0 ? 6 : 14;
+        require(frame, header, 1);
+        if (frame[header] != (byte) (XxHash32.hash(frame, 4, header) >>> 8)) {
+            throw damaged("header");
+        }
+        return blocks(frame, header + 1, (flags & BLOCK_CHECKSUMS) != 0, out);
     }
 
     private static int blocks(byte[] frame, int from, boolean checksums, Lz4Output out) throws ProtocolException {

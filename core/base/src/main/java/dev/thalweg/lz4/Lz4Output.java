@@ -4,7 +4,26 @@ import dev.thalweg.json.ProtocolException;
 import java.util.Arrays;
 
 /** The output buffer of a decompression, with a size limit. */
-final class Lz4Output {
+class Lz4Output {
+    /** Only counts the bytes. */
+    static final class Counter extends Lz4Output {
+        Counter(int limit) {
+            super(0, limit);
+        }
+
+        @Override
+        void append(byte[] source, int from, int length) throws ProtocolException {
+            super.require(length);
+            super.size += length;
+        }
+
+        @Override
+        void repeat(int distance, int length) throws ProtocolException {
+            super.require(length);
+            super.size += length;
+        }
+    }
+
     /* For short ranges a loop is faster than System.arraycopy, especially in JavaScript. */
     private static final int FEW = 24;
     private static final int MANY = 8 * FEW;
@@ -83,10 +102,14 @@ final class Lz4Output {
         size = to + length;
     }
 
-    private void reserve(int more) throws ProtocolException {
+    private void require(int more) throws ProtocolException {
         if (more > limit - size) {
             throw new ProtocolException("lz4: the content exceeds the limit of " + limit + " bytes");
         }
+    }
+
+    private void reserve(int more) throws ProtocolException {
+        require(more);
         if (size + more > bytes.length) {
             int doubled = bytes.length > limit / 2 ? limit : 2 * bytes.length;
             bytes = Arrays.copyOf(bytes, Math.max(doubled, size + more));

@@ -29,8 +29,11 @@ class Lz4FrameTest {
             byte[] frame = Lz4Frame.encode(bytes);
             assertThat(Lz4Frame.decode(frame, LIMIT)).isEqualTo(bytes);
             assertThat(Lz4Frame.decode(frame, bytes.length)).isEqualTo(bytes);
+            assertThat(Lz4Frame.length(frame, bytes.length)).isEqualTo(bytes.length);
             if (bytes.length > 0) {
                 assertThatThrownBy(() -> Lz4Frame.decode(frame, bytes.length - 1)).isInstanceOf(ProtocolException.class)
+                        .hasMessageContaining("limit of " + (bytes.length - 1));
+                assertThatThrownBy(() -> Lz4Frame.length(frame, bytes.length - 1))
                         .hasMessageContaining("limit of " + (bytes.length - 1));
             }
         }

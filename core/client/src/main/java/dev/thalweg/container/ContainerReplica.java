@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,13 +49,16 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     private Predicate<Operation> omitted = operation -> false;
     /* The batch that is being applied, or null for a message of the log. */
     private @Nullable Prepared applying;
+    /* That of the message of the log that is being applied. */
+    private @Nullable DecodingCost cost;
     private @Nullable Problem found;
     /* Of the message that is being applied. */
     private boolean overtaken;
 
     ContainerReplica(Source source, ChannelTypes types) throws ProtocolException {
         maxBytes = source.maxBytes();
-        SummaryNode.Tree tree = CompressedSummary.expand(source.summary().tree());
+        SummaryNode.Tree tree = CompressedSummary.expand(source.summary().tree(),
+                source.capacity() / DecodingCost.PER_UNPACKED_BYTE);
         bytes = MemoryEstimate.of(tree);
         if (bytes > source.capacity()) {
             throw new TooLarge(bytes, source.capacity());
@@ -184,23 +188,29 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     }
 
     @Override
-    public @Nullable Problem apply(SequencedMessage message) {
+    public @Nullable Problem apply(SequencedMessage message, LongConsumer needs) {
+        DecodingCost own = new DecodingCost(maxBytes, needs);
+        own.add(message);
         found = null;
-        bytes += require(MemoryEstimate.of(message));
-        process(message);
+        cost = own;
+        try {
+            process(message);
+        } finally {
+            cost = null;
+        }
+        bytes += own.bytes();
         return found;
     }
 
     @Override
-    public Batch prepare(List<SequencedMessage> messages) {
-        return new Prepared(messages);
+    public Batch prepare(List<SequencedMessage> messages, LongConsumer needs) {
+        return new Prepared(messages, new DecodingCost(maxBytes, needs));
     }
 
     @Override
     public MessageDecoder.Content decode(SequencedMessage message, String clientId) throws ProtocolException {
         MessageDecoder.Content content = applying != null ? applying.contents.removeFirst()
-                : MessageDecoder.decode(message, clientId, container.parts.chunks,
-                        unpacked -> bytes += require(MemoryEstimate.of(unpacked)));
+                : MessageDecoder.decode(message, clientId, container.parts.chunks, cost);
         overtaken = content instanceof MessageDecoder.Content.Envelopes several && isOvertaken(several.marks());
         return content;
     }
@@ -258,13 +268,6 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         found = worse(found, problem);
     }
 
-    private long require(long estimate) {
-        if (estimate > maxBytes) {
-            throw new TooLarge(estimate, maxBytes);
-        }
-        return estimate;
-    }
-
     private static @Nullable Problem worse(@Nullable Problem first, @Nullable Problem second) {
         return first == null || second != null && second.kind().compareTo(first.kind()) > 0 ? second : first;
     }
@@ -279,7 +282,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         private final List<SequencedMessage> messages;
         private final ArrayDeque<MessageDecoder.Content> contents = new ArrayDeque<>(1);
         private final List<Operation> operations = new ArrayList<>(1);
-        private long size;
+        private final DecodingCost size;
         private @Nullable Problem problem;
         private @Nullable ProtocolException undecodable;
         private boolean applied;
@@ -288,11 +291,10 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         /* Those of the first message that has any. */
         private MessageDecoder.Marks first = MessageDecoder.Marks.NONE;
 
-        Prepared(List<SequencedMessage> messages) {
+        Prepared(List<SequencedMessage> messages, DecodingCost size) {
             this.messages = messages;
-            for (SequencedMessage message : messages) {
-                size = require(size + MemoryEstimate.of(message));
-            }
+            this.size = size;
+            messages.forEach(size::add);
             try {
                 decode();
             } catch (ProtocolException e) {
@@ -361,8 +363,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                 // Without grouping, the first message of a compressed batch has the contents of all.
                 return new MessageDecoder.Content.Undecodable(MessageDecoder.marks(message), undecodable);
             }
-            return MessageDecoder.decode(message, clientId, chunks,
-                    unpacked -> size = require(size + MemoryEstimate.of(unpacked)));
+            return MessageDecoder.decode(message, clientId, chunks, size);
         }
 
         @Override
@@ -377,7 +378,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
 
         @Override
         public long bytes() {
-            return size;
+            return size.bytes();
         }
 
         @Override
@@ -421,7 +422,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             applied = true;
             applying = this;
             found = problem;
-            bytes += size;
+            bytes += size.bytes();
             ReceivedEdits received = container.submissions.late.received;
             try {
                 SequencedMessage message = messages.get(0);

@@ -1,6 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.dds.Listener;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonCasts;
@@ -86,9 +85,9 @@ final class MessageDecoder {
         return decode(message, clientId, chunks, null);
     }
 
-    /** Decodes a message, and passes decompressed text to a listener before it is parsed. */
+    /** Does the same, and lets a meter decompress it. */
     static Content decode(SequencedMessage message, String clientId, ChunkReassembler chunks,
-            @Nullable Listener<String> unpacked) throws ProtocolException {
+            OpCompressor.@Nullable Meter meter) throws ProtocolException {
         if (message.type() != MessageType.OP) {
             throw new ProtocolException("expected a runtime operation, was " + message.type().wireName());
         }
@@ -111,7 +110,7 @@ final class MessageDecoder {
         }
         if (compression != null || OpCompressor.packed(contents)) {
             try {
-                contents = OpCompressor.unpack(contents, compression, unpacked);
+                contents = OpCompressor.unpack(contents, compression, meter);
             } catch (ProtocolException e) {
                 return new Content.Undecodable(Marks.of(metadata), e);
             }

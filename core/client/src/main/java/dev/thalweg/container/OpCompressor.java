@@ -1,7 +1,6 @@
 package dev.thalweg.container;
 
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.dds.Listener;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -22,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * into chunks, each of which is a message.
  */
 final class OpCompressor {
+    /** Decompresses frames within a limit of memory. */
+    interface Meter {
+        /** Returns the text in a frame, if there is memory for parsing it. */
+        String unpack(byte[] frame) throws ProtocolException;
+    }
+
     /** The only algorithm, with its name in {@code compression}. */
     static final String LZ4 = "lz4";
 
@@ -88,10 +93,9 @@ final class OpCompressor {
     /**
      * Returns the envelope in compressed contents.
      *
-     * @param unpacked receives the text before it is parsed, or null
      * @throws ProtocolException if the contents are invalid or use another algorithm
      */
-    static JsonObject unpack(JsonObject contents, @Nullable String compression, @Nullable Listener<String> unpacked)
+    static JsonObject unpack(JsonObject contents, @Nullable String compression, @Nullable Meter meter)
             throws ProtocolException {
         if (compression != null && !compression.equals(LZ4)) {
             throw new ProtocolException(Fault.OPAQUE, "compression must be " + LZ4 + ", was " + compression);
@@ -102,10 +106,7 @@ final class OpCompressor {
         } catch (IllegalArgumentException e) {
             throw new ProtocolException(PACKED + " must be base64: " + e.getMessage());
         }
-        String text = Utf8.decode(Lz4Frame.decode(frame, MAX_UNPACKED));
-        if (unpacked != null) {
-            unpacked.on(text);
-        }
+        String text = meter == null ? Utf8.decode(Lz4Frame.decode(frame, MAX_UNPACKED)) : meter.unpack(frame);
         JsonArray batch = JsonCasts.array(DeepContents.parse(text), PACKED);
         if (batch.size() != 1) {
             // Before grouping existed, the first message of a batch contained the contents of all. Fluid's 2.x clients

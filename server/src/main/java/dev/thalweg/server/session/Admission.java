@@ -16,6 +16,7 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.session.internal.BatchCheck;
 import dev.thalweg.server.session.internal.BatchCheck.Submission;
+import dev.thalweg.server.session.internal.BatchMemory;
 import dev.thalweg.server.session.internal.RejectionLog;
 import dev.thalweg.server.session.internal.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
@@ -57,6 +58,9 @@ final class Admission {
     /** A call that was given up, and where it was then. */
     record Late(Call call, TimeoutException where) {}
 
+    /** The decision on a batch for which the {@link BatchMemory} has no room now. */
+    static final Decision NO_MEMORY = new Decision.Defer(Reasons.tooManyLargeEdits(), 1);
+
     private static final int RETRY_SECONDS = 1;
     /* The number of threads that the late checks of one user can occupy. */
     private static final int MAX_LATE = 2;
@@ -87,25 +91,27 @@ final class Admission {
      * Decides on a batch. If it is accepted, the replica contains it or still has to follow it.
      *
      * @param unwritten the messages between the log and the batch
+     * @param memory    of the batch, until it is stored
      * @throws GivenUp if another thread has continued the round meanwhile
      */
-    Decision decide(Member member, TokenClaims claims, List<SequencedMessage> messages, List<LoggedMessage> unwritten) {
+    Decision decide(Member member, TokenClaims claims, List<SequencedMessage> messages, List<LoggedMessage> unwritten,
+            BatchMemory.Share memory) {
         String user = Credential.user(member.client().user());
         Decision blocked = blocked(user);
         if (blocked != null) {
             return blocked;
         }
         Replica.Batch edit = null;
+        Decision unreadable = null;
         Decision decision;
         try {
-            Decision unreadable = null;
             if (messages.getFirst().type() != MessageType.SUMMARIZE || messages.size() > 1) {
                 if (limited(member.client())) {
                     replica.require();
                 }
                 Replica state = replica.get(unwritten);
                 try {
-                    edit = state == null ? null : state.prepare(messages);
+                    edit = state == null ? null : state.prepare(messages, memory::require);
                     unreadable = state == null ? Decision.unreadable(String.valueOf(replica.unreadable())) : null;
                 } catch (Replica.TooLarge e) {
                     unreadable = Decision.tooLarge(e);
@@ -127,6 +133,8 @@ final class Admission {
             }
         } catch (GivenUp e) {
             throw e;
+        } catch (BatchMemory.Exhausted e) {
+            return NO_MEMORY;
         } catch (StoreException e) {
             context.monitor().failed(key, "cannot load the replica of " + key, e);
             return new Decision.Defer(Reasons.documentUnavailable(), RETRY_SECONDS);
@@ -142,6 +150,9 @@ final class Admission {
         if (!(decision instanceof Decision.Accept) && edit != null && edit.applied()) {
             replica.refused();
             charge(user, replica.loadNanos());
+        } else if (decision instanceof Decision.Accept && unreadable != null) {
+            // It would follow the messages one by one, however much memory all of them need.
+            replica.discard();
         }
         return decision;
     }

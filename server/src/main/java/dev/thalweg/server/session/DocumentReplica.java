@@ -184,6 +184,7 @@ final class DocumentReplica {
             }
             for (LoggedMessage message : unwritten) {
                 replica.apply(message.read());
+                Replicas.requireWithin(replica, capacity);
             }
             current = replica;
             loadedBytes = replica.bytes();

@@ -30,6 +30,8 @@ final class IncompleteBatch {
     }
 
     private static final int RETRY_SECONDS = 5;
+    /* The service has several copies of a batch while it joins, decodes and stores it. */
+    private static final long MAX_FOR_HEAP = Runtime.getRuntime().maxMemory() / 12;
 
     private final Replicas replicas;
     private final BatchAssembler messages = new BatchAssembler();
@@ -54,7 +56,7 @@ final class IncompleteBatch {
         }
         long own = messages.characters();
         long others = replicas.incomplete(own - before) - own;
-        long limit = replicas.limits().get(Limit.MAX_BATCH);
+        long limit = Math.min(replicas.limits().get(Limit.MAX_BATCH), MAX_FOR_HEAP);
         long size = before + BatchAssembler.characters(message);
         heardNanos = receivedNanos;
         if (size > limit) {

@@ -15,6 +15,7 @@ import dev.thalweg.sequencing.Sequencer;
 import dev.thalweg.sequencing.Ticket;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.internal.Credential;
+import dev.thalweg.server.session.internal.BatchMemory;
 import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.session.internal.LockRequest;
 import dev.thalweg.server.session.internal.SummaryResult;
@@ -144,6 +145,8 @@ final class Ordering {
     /* A round ends after about this many characters or steps, so that its first messages do not wait for long. */
     private static final int MAX_CHARACTERS = 1 << 20;
     private static final int MAX_STEPS = 4096;
+    /* The most that a character of a message takes while that is parsed alone, as for its marks or its chunk. */
+    private static final int PARSED_BYTES = 24;
 
     private final SessionContext context;
     private final DocumentKey key;
@@ -440,15 +443,20 @@ final class Ordering {
             if (sender.ignored) {
                 return;
             }
-            switch (sender.incomplete.add(message, received, () -> unreadable(round))) {
-                case IncompleteBatch.Result.Complete batch -> {
-                    if (!sequence(round, sender, batch.messages(), received)) {
-                        return;
+            try (BatchMemory.Share memory = context.replicas().batchMemory().share()) {
+                memory.require((long) PARSED_BYTES * BatchAssembler.characters(message));
+                switch (sender.incomplete.add(message, received, () -> unreadable(round))) {
+                    case IncompleteBatch.Result.Complete batch -> {
+                        if (!sequence(round, sender, batch.messages(), received, memory)) {
+                            return;
+                        }
                     }
+                    case IncompleteBatch.Result.Held held -> round.holding = true;
+                    case IncompleteBatch.Result.Refused refused ->
+                            refuse(round, sender, refused.decision(), message.clientSequenceNumber());
                 }
-                case IncompleteBatch.Result.Held held -> round.holding = true;
-                case IncompleteBatch.Result.Refused refused ->
-                        refuse(round, sender, refused.decision(), message.clientSequenceNumber());
+            } catch (BatchMemory.Exhausted e) {
+                refuse(round, sender, Admission.NO_MEMORY, message.clientSequenceNumber());
             }
         }
     }
@@ -473,7 +481,8 @@ final class Ordering {
     }
 
     /* Returns whether further messages of the sender can be sequenced. */
-    private boolean sequence(Round round, Sender sender, List<DocumentMessage> batch, long received) {
+    private boolean sequence(Round round, Sender sender, List<DocumentMessage> batch, long received,
+            BatchMemory.Share memory) {
         String clientId = sender.member.clientId();
         Runnable undo = sequencer.savepoint(clientId);
         List<SequencedMessage> messages = new ArrayList<>(batch.size());
@@ -502,7 +511,7 @@ final class Ordering {
             }));
             Decision obstacle = lock.obstacle(sender.member, messages.getFirst().referenceSequenceNumber());
             Decision decision = obstacle != null ? obstacle
-                    : admission.decide(sender.member, sender.claims, messages, round.batch.messages());
+                    : admission.decide(sender.member, sender.claims, messages, round.batch.messages(), memory);
             if (!(decision instanceof Decision.Accept)) {
                 undo.run();
                 sender.resumeAt = decision instanceof Decision.Reject ? batch.getFirst().clientSequenceNumber() : 0;

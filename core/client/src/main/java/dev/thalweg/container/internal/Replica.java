@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -192,8 +193,18 @@ public interface Replica {
      * @throws IllegalArgumentException if it does not have the next sequence number
      * @throws TooLarge                 if it needs too much memory; the replica must be discarded then
      */
+    default @Nullable Problem apply(SequencedMessage message) {
+        return apply(message, bytes -> {});
+    }
+
+    /**
+     * Does the same.
+     *
+     * @param needs receives the estimated bytes for the message, before each step that needs more. If it throws, the
+     *              replica must be discarded
+     */
     @Nullable
-    Problem apply(SequencedMessage message);
+    Problem apply(SequencedMessage message, LongConsumer needs);
 
     /**
      * Decodes a batch that is not stored yet. Apply or drop it before any other message is applied.
@@ -201,7 +212,17 @@ public interface Replica {
      * @param messages those of one client, with the next sequence numbers
      * @throws TooLarge if it needs too much memory; the replica is unchanged then
      */
-    Batch prepare(List<SequencedMessage> messages);
+    default Batch prepare(List<SequencedMessage> messages) {
+        return prepare(messages, bytes -> {});
+    }
+
+    /**
+     * Does the same.
+     *
+     * @param needs receives the estimated bytes for the batch, before each step that needs more. If it throws, the
+     *              replica is unchanged
+     */
+    Batch prepare(List<SequencedMessage> messages, LongConsumer needs);
 
     /**
      * Notes the structures and attachments that nothing refers to, and removes those to which nothing has referred for

@@ -22,9 +22,11 @@ public final class CompressedSummary {
     /** The maximum total size of the decompressed blobs in bytes. */
     private static final int MAX_BYTES = 128 * 1024 * 1024;
 
-    private int available = MAX_BYTES;
+    private int available;
 
-    private CompressedSummary() {}
+    private CompressedSummary(int available) {
+        this.available = available;
+    }
 
     /**
      * Returns a summary with its blobs decompressed. The marker stays, because later summaries can refer to these blobs.
@@ -32,7 +34,13 @@ public final class CompressedSummary {
      * @throws ProtocolException if a blob is damaged or has an unknown algorithm, or if they exceed 128 MiB
      */
     public static SummaryNode.Tree expand(SummaryNode.Tree summary) throws ProtocolException {
-        return summary.get(MARKER) == null ? summary : new CompressedSummary().tree(summary, "");
+        return summary.get(MARKER) == null ? summary : new CompressedSummary(MAX_BYTES).tree(summary, "");
+    }
+
+    /** Does the same, and also throws if the blobs exceed a lower limit in bytes. */
+    public static SummaryNode.Tree expand(SummaryNode.Tree summary, long limit) throws ProtocolException {
+        return summary.get(MARKER) == null ? summary
+                : new CompressedSummary((int) Math.min(limit, MAX_BYTES)).tree(summary, "");
     }
 
     private SummaryNode.Tree tree(SummaryNode.Tree tree, String folder) throws ProtocolException {

@@ -39,6 +39,7 @@ public final class Replicas {
     private final Executor threads;
     private final long memory;
     private final Loads loads;
+    private final BatchMemory batchMemory;
     private final List<BatchCheck> checks = new CopyOnWriteArrayList<>(List.of(batch -> PartLimits
             .check(batch.client(), batch.messages(), batch.edit(), batch.unreadable())));
     private volatile @Nullable WriteThrough writeThrough;
@@ -57,6 +58,7 @@ public final class Replicas {
         this.threads = threads;
         collection = new CollectionControl(store);
         loads = new Loads(store, threads, Runtime.getRuntime().maxMemory());
+        batchMemory = new BatchMemory(limits.get(Limit.BATCH_MEMORY));
         memory = limits.get(Limit.REPLICA_MEMORY);
         // A low limit makes replicas leave sooner, but must not switch off the checks.
         maxBytes = Math.max(memory, Limit.REPLICA_MEMORY.defaultValue());
@@ -123,6 +125,11 @@ public final class Replicas {
     /** Returns what limits the loads of documents. */
     public Loads loads() {
         return loads;
+    }
+
+    /** Returns what limits the batches that are being decoded. */
+    public BatchMemory batchMemory() {
+        return batchMemory;
     }
 
     /** Returns the threads on which documents order their messages. */
@@ -221,22 +228,27 @@ public final class Replicas {
 
     private void follow(Loads.Load load, DocumentKey document, Replica replica, int last, long capacity)
             throws StoreException, ProtocolException {
-        // Without this distance, each further operation could cause a measurement.
-        long usable = capacity - capacity / 16;
         LogReader log = new LogReader(store, document, replica.sequenceNumber(), last);
         for (LoggedMessage message = log.next(); message != null; message = log.next()) {
             if (message.sequenceNumber() != replica.sequenceNumber() + 1) {
                 throw new ProtocolException("the log has a gap after " + replica.sequenceNumber());
             }
-            Replica.Problem problem = replica.apply(message.read());
+            Replica.Problem problem = replica.apply(message.read(), load::holds);
             if (problem != null && problem.kind() == Replica.Problem.Kind.DUPLICATE) {
                 // It has closed the replica, as it closes every client.
                 throw new ProtocolException(problem.reason());
             }
             load.holds(replica.bytes());
-            if (replica.bytes() > capacity && replica.size().measure() > usable) {
-                throw new Replica.TooLarge(replica.bytes(), usable);
-            }
+            requireWithin(replica, capacity);
+        }
+    }
+
+    /** Throws {@link Replica.TooLarge} if a replica that is being loaded exceeds its {@link #capacity}. */
+    public static void requireWithin(Replica replica, long capacity) {
+        // Without this distance, each further operation could cause a measurement.
+        long usable = capacity - capacity / 16;
+        if (replica.bytes() > capacity && replica.size().measure() > usable) {
+            throw new Replica.TooLarge(replica.bytes(), usable);
         }
     }
 
