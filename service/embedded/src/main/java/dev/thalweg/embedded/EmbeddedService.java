@@ -1,17 +1,13 @@
 package dev.thalweg.embedded;
 
-import static dev.thalweg.embedded.Libraries.require;
-
 import dev.thalweg.embedded.internal.BucketSettings;
 import dev.thalweg.embedded.internal.ClusterAddress;
 import dev.thalweg.embedded.internal.ClusterTimes;
 import dev.thalweg.embedded.internal.EmbeddedNode;
-import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.Registered;
 import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.Shutdown;
 import dev.thalweg.embedded.internal.Shutdown.Part;
-import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.jvm.CallObserver;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.RunningProjection;
@@ -20,7 +16,6 @@ import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.rules.EditRule;
-import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
@@ -29,15 +24,9 @@ import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.AttachmentStore;
 import dev.thalweg.server.storage.ManagedStore;
-import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
-import dev.thalweg.service.postgres.PostgresDatabase;
-import dev.thalweg.service.postgres.PostgresSettings;
-import dev.thalweg.service.postgres.internal.PostgresUrl;
 import dev.thalweg.service.retention.ServiceSummaries;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -376,15 +365,6 @@ public final class EmbeddedService implements AutoCloseable {
     public static final class Builder {
         private static final int MIN_KEY_BYTES = 32;
         private static final int MAX_LISTENER_THREADS = 256;
-        private static final String FLYWAY = "org.flywaydb.database.postgresql.PostgreSQLDatabaseType";
-
-        interface Data {
-            ServiceParts open(Shutdown shutdown, ResourceLimits limits) throws StoreException, IOException;
-        }
-
-        private interface Opener {
-            Storage open() throws StoreException;
-        }
 
         final List<Consumer<? super DocumentEdited>> listeners = new ArrayList<>();
         final Map<String, Projection<?>> projections = new LinkedHashMap<>();
@@ -392,11 +372,10 @@ public final class EmbeddedService implements AutoCloseable {
         final List<NamedRule<?>> rules = new ArrayList<>();
         final List<CallObserver> callObservers = new ArrayList<>();
         Function<ServerSettings, ServerSettings> changes = Function.identity();
-        private @Nullable Data data;
+        private @Nullable StorageChoice storage;
         @Nullable
         ClusterAddress cluster;
         ClusterTimes clusterTimes = new ClusterTimes(null, null);
-        private boolean postgres;
         private @Nullable String tenant;
         String key = "";
         @Nullable
@@ -431,11 +410,7 @@ public final class EmbeddedService implements AutoCloseable {
          * the format of the production service.
          */
         public Builder folder(Path folder) {
-            if (!Files.exists(folder)) {
-                // A URL must not become a new folder.
-                var unused = Place.Folder.named(folder.toString());
-            }
-            return durable(() -> Storage.folder(folder));
+            return use(StorageChoice.folder(folder));
         }
 
         /**
@@ -449,16 +424,7 @@ public final class EmbeddedService implements AutoCloseable {
          * @throws IllegalArgumentException if the URL is invalid
          */
         public Builder postgres(String url, @Nullable String user, @Nullable String password) {
-            PostgresUrl parsed = PostgresUrl.parse(url);
-            PostgresSettings database = new PostgresSettings(parsed.jdbc(), user,
-                    password == null ? parsed.password() : password);
-            postgres = true;
-            return durable(() -> {
-                require("PostgreSQL",
-                        Map.of(FLYWAY, "org.flywaydb:flyway-database-postgresql", "com.zaxxer.hikari.HikariDataSource",
-                                "com.zaxxer:HikariCP"));
-                return Storage.database(database);
-            });
+            return use(StorageChoice.postgres(url, user, password));
         }
 
         /**
@@ -473,12 +439,7 @@ public final class EmbeddedService implements AutoCloseable {
          *               unchanged, and the pool is not closed
          */
         public Builder postgres(DataSource source) {
-            Objects.requireNonNull(source, "source");
-            postgres = true;
-            return durable(() -> {
-                require("PostgreSQL", Map.of(FLYWAY, "org.flywaydb:flyway-database-postgresql"));
-                return Storage.database(PostgresDatabase.open(source));
-            });
+            return use(StorageChoice.postgres(Objects.requireNonNull(source, "source")));
         }
 
         /**
@@ -542,19 +503,14 @@ public final class EmbeddedService implements AutoCloseable {
 
         /** Keeps the documents in memory, for tests. They are lost when the service stops. */
         public Builder inMemory() {
-            return use(ServiceParts::inMemory);
+            return use(StorageChoice.MEMORY);
         }
 
-        private Builder durable(Opener storage) {
-            return use((shutdown, limits) -> ServiceParts.on(storage.open(), shutdown, limits, cluster != null,
-                    journal -> {}));
-        }
-
-        private Builder use(Data chosen) {
-            if (data != null) {
+        private Builder use(StorageChoice chosen) {
+            if (storage != null) {
                 throw new IllegalStateException("call only one of folder, postgres and inMemory, and only once");
             }
-            data = chosen;
+            storage = chosen;
             return this;
         }
 
@@ -740,14 +696,14 @@ public final class EmbeddedService implements AutoCloseable {
             if (tenant == null) {
                 throw new IllegalStateException("the service needs a tenant: call tenant(id, key)");
             }
-            if (data == null) {
+            if (storage == null) {
                 throw new IllegalStateException(
                         "the service needs a place for its documents: call folder, postgres or inMemory");
             }
-            if (cluster != null && !postgres) {
+            if (cluster != null && !storage.isShareable()) {
                 throw new IllegalStateException("the instances of a cluster share a database: call postgres");
             }
-            return ServiceStart.run(this, tenant, data);
+            return ServiceStart.run(this, tenant, storage);
         }
     }
 }

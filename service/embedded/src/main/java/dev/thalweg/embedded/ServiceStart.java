@@ -29,7 +29,7 @@ final class ServiceStart {
 
     private ServiceStart() {}
 
-    static EmbeddedService run(EmbeddedService.Builder builder, String tenant, EmbeddedService.Builder.Data data)
+    static EmbeddedService run(EmbeddedService.Builder builder, String tenant, StorageChoice storage)
             throws ServerException {
         ClusterAddress cluster = builder.cluster;
         Libraries.requireVersions(ServiceStart.class.getClassLoader());
@@ -63,7 +63,7 @@ final class ServiceStart {
             if (cluster != null) {
                 require("a cluster", Map.of(ClusterAddress.CLASS, ClusterAddress.ARTIFACT));
             }
-            ServiceParts parts = data.open(shutdown, settings.limits());
+            ServiceParts parts = storage.open(shutdown, settings.limits(), cluster != null);
             parts.collectAfter(builder.collectAfter);
             if (backend != null) {
                 parts.onJournal(registry::open);
