@@ -2,6 +2,7 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.jvm.internal.FeedReader.DocumentId;
 import dev.thalweg.jvm.internal.FeedReader.Entry;
+import dev.thalweg.platform.internal.Throwables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,6 @@ final class ProjectionFailures {
     private static final int OUTAGE_FAILURES = 20;
     private static final long OUTAGE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long SUMMARY_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /* The causes of an exception can form a cycle. */
-    private static final int MAX_DEPTH = 20;
 
     /** Writes a warning. */
     interface Log {
@@ -92,10 +91,7 @@ final class ProjectionFailures {
         streaks.merge(entry.key().tenant(), new Streak(1, now),
                 (earlier, first) -> new Streak(earlier.failures() + 1, earlier.lastRepetition()));
 
-        Throwable root = failure;
-        for (int depth = 0; depth < MAX_DEPTH && root.getCause() != null; depth++) {
-            root = root.getCause();
-        }
+        Throwable root = Throwables.causes(failure).getLast();
         StackTraceElement[] trace = root.getStackTrace();
         String cause = root.getClass().getName() + (trace.length == 0 ? "" : " at " + trace[0]);
         Repetitions known = causes.get(cause);

@@ -1,5 +1,6 @@
 package dev.thalweg.s3;
 
+import dev.thalweg.platform.internal.Throwables;
 import dev.thalweg.server.storage.AttachmentStore;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -246,7 +247,7 @@ public final class S3AttachmentStore implements AttachmentStore {
             return new IOException("S3 has answered " + refusal.statusCode() + (code == null ? "" : " " + code),
                     failure);
         }
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : Throwables.causes(failure)) {
             if (cause instanceof IOException || cause instanceof ApiCallTimeoutException) {
                 return new IOException("the connection to S3 has failed (" + cause.getClass().getSimpleName() + ")",
                         failure);

@@ -1,6 +1,7 @@
 package dev.thalweg.server.session.internal;
 
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.platform.internal.Throwables;
 import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -22,7 +23,6 @@ public final class FailureLog {
 
     private static final int MAX_CAUSES = 1000;
     private static final int MAX_EXAMPLES = 5;
-    private static final int MAX_DEPTH = 20;
 
     /** @param place where it was thrown */
     private record Cause(String text, String place) {}
@@ -54,10 +54,7 @@ public final class FailureLog {
             return false;
         }
         LAST.set(new Report(message, new WeakReference<>(failure)));
-        Throwable root = failure;
-        for (int depth = 0; depth < MAX_DEPTH && root.getCause() != null; depth++) {
-            root = root.getCause();
-        }
+        Throwable root = Throwables.causes(failure).getLast();
         StackTraceElement[] trace = root.getStackTrace();
         return count(new Cause(root.toString(), trace.length == 0 ? "" : trace[0].toString()), message);
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.service.postgres;
 
+import dev.thalweg.platform.internal.Throwables;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,7 @@ final class SqlErrors {
 
     /* The pool wraps the errors of the driver. */
     private static @Nullable String state(SQLException error) {
-        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : Throwables.causes(error)) {
             if (cause instanceof SQLException sql && sql.getSQLState() != null) {
                 return sql.getSQLState();
             }

@@ -4,6 +4,7 @@ import dev.thalweg.embedded.internal.export.ObjectGraph;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.internal.Throwables;
 import dev.thalweg.sequencing.SequencerCheckpoint;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore.Header;
@@ -175,7 +176,7 @@ public final class DocumentReader {
 
     /* Other failures, such as a lost connection, say nothing about the document. */
     private static void requireUndecodable(StoreException failure) throws StoreException {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : Throwables.causes(failure)) {
             if (cause instanceof ProtocolException) {
                 return;
             }

@@ -5,6 +5,7 @@ import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaSummaries;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.internal.Throwables;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.session.internal.Replicas;
@@ -65,7 +66,7 @@ final class Replay {
             }
         } catch (StagedObjects.ReadFailure e) {
             // Other failures, such as a lost connection, say nothing about the summary.
-            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            for (Throwable cause : Throwables.causes(e)) {
                 if (cause instanceof ProtocolException undecodable) {
                     throw undecodable;
                 }

@@ -1,15 +1,14 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.platform.internal.Throwables;
 import dev.thalweg.protocol.internal.Reason;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.QueryTimeoutException;
@@ -21,7 +20,6 @@ import org.springframework.util.StringUtils;
 
 /** Interprets the exceptions of a transaction. */
 final class Failures {
-    private static final int MAX_CAUSES = 20;
     /* Connections, rollbacks, resources, shutdowns and cancelled statements, locks, and a standby during a failover. */
     private static final List<String> TRANSIENT_STATES = List.of("08", "40", "53", "57", "70100", "55P03", "HYT",
             "25006");
@@ -34,17 +32,13 @@ final class Failures {
 
     private Failures() {}
 
-    private static Stream<Throwable> causes(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
-    }
-
     static <T> Optional<T> cause(Throwable failure, Class<T> type) {
-        return causes(failure).filter(type::isInstance).map(type::cast).findFirst();
+        return Throwables.causes(failure).stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** Returns whether the same transaction may succeed later. */
     static boolean isTransient(Throwable failure) {
-        return causes(failure).anyMatch(cause -> switch (cause) {
+        return Throwables.causes(failure).stream().anyMatch(cause -> switch (cause) {
             // MariaDB's driver calls every unknown state transient, also that of a trigger.
             case SQLException sql when sql.getSQLState() != null ->
                     TRANSIENT_STATES.stream().anyMatch(sql.getSQLState()::startsWith) || isOutdatedPlan(sql)
