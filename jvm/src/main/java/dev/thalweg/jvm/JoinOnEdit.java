@@ -6,31 +6,13 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.dds.tasks.TaskManager;
-import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
-import dev.thalweg.platform.Outcome;
-import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.internal.CopiedSummary;
+import dev.thalweg.jvm.internal.ForwardingService;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The service of a backend's client, which mostly opens documents to read them. */
-record JoinOnEdit(ServiceFactory service) implements DeferredJoin {
-    @Override
-    public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
-        service.create(documentId, summary, outcome);
-    }
-
-    @Override
-    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
-        service.createCopy(documentId, summary, outcome);
-    }
-
-    @Override
-    public DocumentService open(String documentId) {
-        return service.open(documentId);
-    }
-
+record JoinOnEdit(ServiceFactory service) implements DeferredJoin, ForwardingService {
     /* Tasks, pacts and queues depend on who is in the quorum, and the reconnect would end a request for a task. */
     @Override
     public boolean appliesTo(Container container) {

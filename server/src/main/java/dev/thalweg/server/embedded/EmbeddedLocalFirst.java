@@ -1,6 +1,5 @@
 package dev.thalweg.server.embedded;
 
-import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.json.JsonCasts;
@@ -9,6 +8,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.jvm.internal.ForwardingService;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.platform.Failure;
@@ -23,8 +23,6 @@ import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.sync.SyncHost;
-import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.internal.CopiedSummary;
 import dev.thalweg.sync.SyncJson;
 import dev.thalweg.sync.internal.Link;
 import dev.thalweg.sync.internal.ServiceLink;
@@ -38,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Opens documents of both kinds for one client. Local-first documents use the same session as over a network, whose
  * WebSockets and requests this class passes to the service.
  */
-final class EmbeddedLocalFirst implements LocalFirstService {
+final class EmbeddedLocalFirst implements LocalFirstService, ForwardingService {
     /* Never resolved. */
     private static final String URL = "http://embedded.invalid";
     /* The session only reads its permissions from the token, and nobody verifies it. */
@@ -64,18 +62,8 @@ final class EmbeddedLocalFirst implements LocalFirstService {
     }
 
     @Override
-    public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
-        ordered.create(documentId, summary, outcome);
-    }
-
-    @Override
-    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
-        ordered.createCopy(documentId, summary, outcome);
-    }
-
-    @Override
-    public DocumentService open(String documentId) {
-        return ordered.open(documentId);
+    public ServiceFactory service() {
+        return ordered;
     }
 
     @Override

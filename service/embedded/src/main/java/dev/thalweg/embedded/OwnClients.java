@@ -1,16 +1,14 @@
 package dev.thalweg.embedded;
 
-import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.internal.AllTenants;
+import dev.thalweg.jvm.internal.ForwardingService;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
-import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.internal.CopiedSummary;
 import dev.thalweg.sync.internal.Link;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,22 +32,7 @@ final class OwnClients implements AutoCloseable {
 
     /** The access of one client. It usually has no store, so edits are lost if closing does not wait for them. */
     private record Access(String tenantId, LocalFirstService service, Duration closeTime, boolean addedTenant,
-            @Nullable AllTenants allTenants) implements LocalFirstService {
-        @Override
-        public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
-            service.create(documentId, summary, outcome);
-        }
-
-        @Override
-        public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
-            service.createCopy(documentId, summary, outcome);
-        }
-
-        @Override
-        public DocumentService open(String documentId) {
-            return service.open(documentId);
-        }
-
+            @Nullable AllTenants allTenants) implements LocalFirstService, ForwardingService {
         @Override
         public Link.Transport transport(String name) {
             return service.transport(name);

@@ -1,0 +1,28 @@
+package dev.thalweg.jvm.internal;
+
+import dev.thalweg.driver.DocumentService;
+import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CopiedSummary;
+
+/** A service that leaves creating and opening service documents to another one. */
+public interface ForwardingService extends ServiceFactory {
+    /** Returns that other one. */
+    ServiceFactory service();
+
+    @Override
+    default void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
+        service().create(documentId, summary, outcome);
+    }
+
+    @Override
+    default void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+        service().createCopy(documentId, summary, outcome);
+    }
+
+    @Override
+    default DocumentService open(String documentId) {
+        return service().open(documentId);
+    }
+}
