@@ -5,7 +5,6 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -146,15 +145,14 @@ public final class PackageReader {
         }
     }
 
-    /* The parser would print errors of its own decoder to the console. The standard allows only these encodings. */
+    /* The parser would print errors of its own decoder to the console. */
     private static InputStreamReader decoded(InputStream content) throws IOException {
         InputStream bytes = new BufferedInputStream(content);
         bytes.mark(1);
         int first = bytes.read();
         bytes.reset();
         bytes.skipNBytes(first == 0xEF ? 3 : 0);
-        return new InputStreamReader(bytes,
-                (first >= 0xFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder());
+        return new InputStreamReader(bytes, Xml.charset(first).newDecoder());
     }
 
     private final class Parser {

@@ -1,5 +1,8 @@
 package dev.thalweg.richtext.word.internal.ooxml;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+
 /** Writes text into XML. */
 public final class Xml {
     public static final String DECLARATION = "<?xml version=\"1.0\" encoding=\"UTF-8\" standalone=\"yes\"?>\n";
@@ -57,7 +60,17 @@ public final class Xml {
     }
 
     static String escaped(String text) {
-        return allowed(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+        return withEntities(allowed(text));
+    }
+
+    /** Escapes the characters that would end a text or the value of an attribute. */
+    public static String withEntities(String text) {
+        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
+    }
+
+    /** Returns the encoding of a part that begins with a byte, from 0 to 255. The standard allows only two. */
+    public static Charset charset(int firstByte) {
+        return firstByte >= 0xFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 
     /** Replaces control characters, markers and what XML forbids, and keeps the length. */

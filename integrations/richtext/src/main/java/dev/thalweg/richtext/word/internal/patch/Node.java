@@ -1,5 +1,6 @@
 package dev.thalweg.richtext.word.internal.patch;
 
+import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -45,7 +46,7 @@ public final class Node {
 
     /** Returns an element such as {@code w:t} with some text. */
     public static Node text(String name, String text) {
-        return of(name).set("xml:space", "preserve").add(new Node("", "", escaped(text), -1));
+        return of(name).set("xml:space", "preserve").add(new Node("", "", Xml.withEntities(text), -1));
     }
 
     /** Returns a new element in the namespace of this one. */
@@ -137,7 +138,7 @@ public final class Node {
     /** Sets an attribute, whose name has its prefix. */
     public Node set(String attribute, String value) {
         unset(attribute.substring(attribute.indexOf(':') + 1));
-        source += " " + attribute + "=\"" + escaped(value) + "\"";
+        source += " " + attribute + "=\"" + Xml.withEntities(value) + "\"";
         return this;
     }
 
@@ -241,10 +242,6 @@ public final class Node {
             children.forEach(child -> child.write(xml));
             xml.append("</").append(qualifiedName).append('>');
         }
-    }
-
-    private static String escaped(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;");
     }
 
     private static String decoded(String text) {

@@ -69,8 +69,7 @@ final class PatchedPackage {
     }
 
     private static String decoded(byte[] xml) {
-        return new String(xml, xml.length > 0 && (xml[0] & 0xFF) >= 0xFE ? StandardCharsets.UTF_16
-                : StandardCharsets.UTF_8);
+        return new String(xml, Xml.charset(xml.length == 0 ? 0 : xml[0] & 0xFF));
     }
 
     /** Returns new XML with the namespaces of this file, and its name for the side of an indent or a label. */
