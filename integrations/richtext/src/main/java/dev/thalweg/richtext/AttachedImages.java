@@ -3,9 +3,9 @@ package dev.thalweg.richtext;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.ImageFormats;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
-import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +19,6 @@ import java.util.stream.Collectors;
 final class AttachedImages {
     private static final String SOURCE = "$.src";
     private static final Pattern PATH = Pattern.compile("/_blobs/[\\w-]+");
-    private static final Map<String, String> SIGNATURES = Map.of("png", "\\x89PNG", "jpeg", "\\xFF\\xD8\\xFF", "gif",
-            "GIF8", "webp", "RIFF....WEBP", "avif", "....ftypavi[fs]");
 
     private final UnaryOperator<String> application;
     private final Map<String, String> addresses = new HashMap<>();
@@ -38,10 +36,9 @@ final class AttachedImages {
 
     /** Returns the data URL of an image, or its path if the bytes have no format that readers accept. */
     static String embedded(String path, byte[] bytes) {
-        String start = new String(bytes, 0, Math.min(bytes.length, 12), StandardCharsets.ISO_8859_1);
-        return SIGNATURES.entrySet().stream().filter(type -> start.matches("(?s)" + type.getValue() + ".*")).findAny()
-                .map(type -> "data:image/" + type.getKey() + ";base64," + Base64.getEncoder().encodeToString(bytes))
-                .orElse(path);
+        String format = ImageFormats.of(bytes);
+        return format.isEmpty() ? path
+                : "data:image/" + format + ";base64," + Base64.getEncoder().encodeToString(bytes);
     }
 
     List<TextEdit> withAddresses(List<TextEdit> contents) {

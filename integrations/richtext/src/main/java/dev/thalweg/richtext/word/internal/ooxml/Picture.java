@@ -1,8 +1,8 @@
 package dev.thalweg.richtext.word.internal.ooxml;
 
+import dev.thalweg.richtext.internal.ImageFormats;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +17,8 @@ public record Picture(String format, int width, int height, Orientation orientat
     public static final int UNITS_PER_PIXEL = 9_525;
     /* The letters "Exif". */
     private static final int EXIF = 0x45786966;
+    /* The first three letters of the chunks with which a WebP file can begin. */
+    private static final int VP8 = 0x565038;
 
     /** What a review keeps of the bytes of a picture, in order to compare them. */
     public record Fingerprint(Picture picture, long checksum) {
@@ -41,18 +43,16 @@ public record Picture(String format, int width, int height, Orientation orientat
 
     /** Returns null for any other format. */
     public static @Nullable Picture of(byte[] bytes) {
-        String start = new String(bytes, 0, Math.min(bytes.length, 16), StandardCharsets.ISO_8859_1);
         ByteBuffer big = ByteBuffer.wrap(bytes);
         ByteBuffer little = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         try {
-            if (start.startsWith("\u0089PNG")) {
-                return new Picture("png", big.getInt(16), big.getInt(20));
-            } else if (start.startsWith("GIF8")) {
-                return new Picture("gif", little.getChar(6), little.getChar(8));
-            } else if (start.startsWith("RIFF") && start.startsWith("WEBPVP8", 8)) {
-                return webp(little);
-            }
-            return start.startsWith("\u00FF\u00D8\u00FF") ? jpeg(big) : null;
+            return switch (ImageFormats.of(bytes)) {
+                case "png" -> new Picture("png", big.getInt(16), big.getInt(20));
+                case "gif" -> new Picture("gif", little.getChar(6), little.getChar(8));
+                case "webp" -> big.getInt(12) >>> 8 == VP8 ? webp(little) : null;
+                case "jpeg" -> jpeg(big);
+                default -> null;
+            };
         } catch (IndexOutOfBoundsException truncated) {
             return null;
         }
