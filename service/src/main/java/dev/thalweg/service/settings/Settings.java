@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,6 @@ public final class Settings {
 
     private static final String FILE = "-file";
     private static final String DATA = "data";
-    private static final Pattern LINE = Pattern.compile("\\h*([^=:\\h]+)\\h*=(.*)", Pattern.DOTALL);
     private static final Pattern LOGIN_SECRET = Pattern.compile("login-secret-.+|login-.+-(client|secret)");
     /* Options that are not settings: they change limits, which are settings themselves, or end the program. */
     private static final List<String> OTHER = List.of("help", "version", "limit", "rate");
@@ -237,21 +235,9 @@ public final class Settings {
         };
     }
 
-    /* A value is the rest of its line, so that passwords and paths need no quotes or escapes. */
     private void readFile(Path file) {
-        List<String> lines = TextFile.lines(file);
-        for (int i = 0; i < lines.size(); i++) {
-            String line = lines.get(i).strip();
-            String source = file + ", line " + (i + 1);
-            if (Punctuation.isComment(line)) {
-                continue;
-            }
-            Matcher setting = LINE.matcher(line);
-            if (!setting.matches()) {
-                // The line is not repeated, because it may contain a secret.
-                throw new IllegalArgumentException(source + ": a setting must be like 'max-sockets = 5000'");
-            }
-            add(setting.group(1), List.of(setting.group(2).strip()), source, true);
+        for (SettingLine line : SettingLine.read(file, "max-sockets = 5000")) {
+            add(line.name(), List.of(line.value()), line.source(), true);
         }
         values.forEach((name, all) -> export(name, all, false));
     }

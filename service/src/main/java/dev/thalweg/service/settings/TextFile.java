@@ -33,7 +33,7 @@ public final class TextFile {
             UnicodeText.reader(new ByteArrayInputStream(bytes)).transferTo(text);
             return text.toString().lines().toList();
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(file + " is not a text file in UTF-8", e);
+            throw new IllegalArgumentException(file + " is not a text file in UTF-8 or UTF-16", e);
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " cannot be read: " + e, e);
         }

@@ -31,7 +31,7 @@ class TextFileTest {
     @Test
     void reportsOtherFiles() throws Exception {
         Path latin = write("ä=1", StandardCharsets.ISO_8859_1);
-        assertThatThrownBy(() -> TextFile.lines(latin)).hasMessage(latin + " is not a text file in UTF-8");
+        assertThatThrownBy(() -> TextFile.lines(latin)).hasMessage(latin + " is not a text file in UTF-8 or UTF-16");
         assertThatThrownBy(() -> TextFile.lines(folder.resolve("none"))).hasMessageContaining("none cannot be read");
     }
 

@@ -3,6 +3,7 @@ package dev.thalweg.service.internal.cli;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.internal.LoginSource;
 import dev.thalweg.service.postgres.internal.PostgresUrl;
+import dev.thalweg.service.settings.SettingLine;
 import dev.thalweg.service.settings.TextFile;
 import dev.thalweg.service.settings.internal.Punctuation;
 import java.nio.file.Path;
@@ -75,20 +76,14 @@ final class DatabaseLogin {
     /* Not a properties file, in which backslashes in a password would have a meaning. */
     private static Map<String, String> read(Path file, Consumer<String> warnings) {
         Map<String, String> values = new HashMap<>();
-        int number = 0;
-        for (String line : TextFile.lines(file)) {
-            number++;
-            int equals = line.indexOf('=');
-            String name = equals < 0 ? "" : line.substring(0, equals).strip();
-            if (KEYS.contains(name)) {
-                String value = line.substring(equals + 1).strip();
-                values.put(name, value);
-                String warning = Punctuation.warning(file + ", line " + number, name, value);
-                if (warning != null) {
-                    warnings.accept(warning);
-                }
-            } else if (!Punctuation.isComment(line)) {
+        for (SettingLine line : SettingLine.read(file, "user=thalweg")) {
+            if (!KEYS.contains(line.name())) {
                 throw new IllegalArgumentException("The lines of " + file + " must begin with user= or password=");
+            }
+            values.put(line.name(), line.value());
+            String warning = Punctuation.warning(line.source(), line.name(), line.value());
+            if (warning != null) {
+                warnings.accept(warning);
             }
         }
         return values;
