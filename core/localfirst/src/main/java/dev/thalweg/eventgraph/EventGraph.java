@@ -413,13 +413,6 @@ public final class EventGraph {
         return ancestry.dominators(lvs);
     }
 
-    /** Returns a common version of two versions from which all their later events descend: where the two diverged. */
-    public int[] lowestCommonAncestors(int[] a, int[] b) {
-        requireVersion(a);
-        requireVersion(b);
-        return ancestry.conflicts(a, b, new IntList());
-    }
-
     /** Returns the events that are in only one of two versions. */
     public VersionDiff diff(int[] a, int[] b) {
         requireVersion(a);

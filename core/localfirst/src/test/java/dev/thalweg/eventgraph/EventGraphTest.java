@@ -45,13 +45,13 @@ class EventGraphTest {
     }
 
     @Test
-    void lowestCommonAncestors() {
+    void findsWhereTwoVersionsDiverged() {
         EventGraph graph = crossing();
-        assertThat(graph.lowestCommonAncestors(version(6), version(6))).containsExactly(6);
-        assertThat(graph.lowestCommonAncestors(version(7), version(8))).containsExactly(7);
-        assertThat(graph.lowestCommonAncestors(version(1, 4), version(6))).containsExactly(1, 4);
-        assertThat(graph.lowestCommonAncestors(version(9), version(2, 7))).isEmpty();
-        assertThat(graph.lowestCommonAncestors(version(), version(2))).isEmpty();
+        assertThat(graph.ancestry().conflicts(version(6), version(6), new IntList())).containsExactly(6);
+        assertThat(graph.ancestry().conflicts(version(7), version(8), new IntList())).containsExactly(7);
+        assertThat(graph.ancestry().conflicts(version(1, 4), version(6), new IntList())).containsExactly(1, 4);
+        assertThat(graph.ancestry().conflicts(version(9), version(2, 7), new IntList())).isEmpty();
+        assertThat(graph.ancestry().conflicts(version(), version(2), new IntList())).isEmpty();
     }
 
     @Test
@@ -130,7 +130,6 @@ class EventGraphTest {
 
         IntList since = new IntList();
         int[] common = graph.ancestry().conflicts(a, b, since);
-        assertThat(graph.lowestCommonAncestors(a, b)).isEqualTo(common);
         BitSet base = events(common, history);
         BitSet zone = (BitSet) eventsA.clone();
         zone.or(eventsB);

@@ -50,17 +50,7 @@ public final class GitJson {
         return parts;
     }
 
-    /** Encodes a request to store a tree: {@code {"tree":[{"mode","path","sha","type"}]}}. */
-    public static JsonObject newTree(List<GitTree.Entry> entries) {
-        List<JsonValue> values = new ArrayList<>(entries.size());
-        for (GitTree.Entry entry : entries) {
-            values.add(JsonObject.builder().put("mode", entry.folder() ? "040000" : "100644").put("path", entry.name())
-                    .put("sha", entry.id()).put("type", entry.kind()).build());
-        }
-        return JsonObject.of("tree", new JsonArray(values));
-    }
-
-    /** Decodes a request to store a tree. */
+    /** Decodes a request to store a tree: {@code {"tree":[{"mode","path","sha","type"}]}}. */
     public static List<GitTree.Entry> readNewTree(JsonObject request) throws ProtocolException {
         List<GitTree.Entry> entries = new ArrayList<>();
         for (JsonValue value : request.array("tree").values()) {

@@ -35,7 +35,6 @@ class GitJsonTest {
         String json = "{\"tree\":[{\"mode\":\"040000\",\"path\":\"A\",\"sha\":\"" + ID
                 + "\",\"type\":\"tree\"},{\"mode\":\"100644\",\"path\":\"b\",\"sha\":\"" + ID
                 + "\",\"type\":\"blob\"}]}";
-        assertThat(GitJson.newTree(entries).toJson()).isEqualTo(json);
         assertThat(GitJson.readNewTree(object(json))).isEqualTo(entries);
         for (String wrong : List.of("{}", "{\"tree\":1}", "{\"tree\":[1]}",
                 "{\"tree\":[{\"path\":\"a\",\"sha\":\"b\"}]}",

@@ -86,9 +86,4 @@ public final class StagedObjects implements ObjectStore {
     public List<GitObject> objects() {
         return new ArrayList<>(staged.values());
     }
-
-    /** Returns the commit to which a ref was set in this buffer, or null. */
-    public @Nullable String stagedRef(String name) {
-        return refs.get(name);
-    }
 }

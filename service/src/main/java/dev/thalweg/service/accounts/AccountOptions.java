@@ -81,12 +81,6 @@ public record AccountOptions(boolean registration, @Nullable String administrato
                 redirects, sameUsers);
     }
 
-    /** Returns a copy with other lifetimes. */
-    public AccountOptions withTimes(Duration session, Duration token) {
-        return new AccountOptions(registration, administratorKey, publicUrl, proxies, session, token, providers,
-                redirects, sameUsers);
-    }
-
     /** Returns a copy with other login providers, and the pages to which users return after logging in there. */
     public AccountOptions withProviders(List<LoginProvider> others, Set<URI> pages) {
         return new AccountOptions(registration, administratorKey, publicUrl, proxies, sessionTime, tokenTime, others,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.service.accounts.AccountOptions;
 import dev.thalweg.service.accounts.Accounts;
+import dev.thalweg.service.accounts.Database;
 import dev.thalweg.service.copy.internal.AccountTables;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.TestDatabase;
@@ -55,6 +56,14 @@ class AccountCopyTest {
         return rows;
     }
 
+    private static int replace(DataSource source, DataSource target) throws SQLException {
+        // Creates the tables.
+        var unused = Database.open(target);
+        try (Connection from = source.getConnection(); Connection to = target.getConnection()) {
+            return AccountTables.replace(from, to);
+        }
+    }
+
     @Test
     void copiesAllTables() throws Exception {
         DataSource source = file("a");
@@ -63,12 +72,12 @@ class AccountCopyTest {
                 "INSERT INTO account_tenant (id, name, first_key, second_key, created) VALUES ('t', 'T', 'a', 'b', 2)",
                 "INSERT INTO account_member (tenant_id, user_id, role) VALUES ('t', 'ada', 'owner')");
         try (PostgresDatabase target = PostgresDatabase.open(TestDatabase.create())) {
-            assertThat(AccountCopy.replace(source, target.pool())).isEqualTo(1);
+            assertThat(replace(source, target.pool())).isEqualTo(1);
             assertThat(rows(target.pool())).hasSize(3).isEqualTo(rows(source));
             execute(target.pool(), "INSERT INTO account_user (id, name, created) VALUES ('bob', 'Bob', 1)");
-            assertThat(AccountCopy.replace(source, target.pool())).isEqualTo(1);
+            assertThat(replace(source, target.pool())).isEqualTo(1);
             assertThat(rows(target.pool())).isEqualTo(rows(source));
-            assertThat(AccountCopy.replace(target.pool(), file("b"))).isEqualTo(1);
+            assertThat(replace(target.pool(), file("b"))).isEqualTo(1);
             assertThat(rows(file("b"))).isEqualTo(rows(source));
         }
     }

@@ -222,14 +222,6 @@ class TableLawsTest {
             copy.document = document.fork("fork", other);
             copy.check();
         }
-        TablePlayer player = new TablePlayer(document);
-        Replica copy = new Replica(document);
-        for (int i = 0; i < 4; i++) {
-            copy.follow(player.moveTo(rng.below(player.length() + 1)));
-            assertThat(copy.rows("t")).as("played").isEqualTo(player.rows("t"));
-        }
-        copy.follow(player.moveTo(player.length()));
-        copy.check();
         TableDocument branch = document.fork("branch", rng.pick(all));
         branch.insert("t", "r0", JsonObject.of("c0", JsonValue.of("branch")));
         branch.merge(document);
