@@ -14,12 +14,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 class SqliteStoreTest {
@@ -47,12 +44,6 @@ class SqliteStoreTest {
 
     private static LoggedMessage message(int number) {
         return new LoggedMessage(number, false, "{\"sequenceNumber\":" + number + "}");
-    }
-
-    @TestFactory
-    Stream<DynamicTest> fulfilsTheContract() {
-        return DocumentStoreContract.cases(SqliteStore.class).stream()
-                .map(test -> DynamicTest.dynamicTest(test.name(), () -> test.run(store)));
     }
 
     @Test

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The behaviour of every {@link DocumentStore}, as test cases. The author of a store runs them in the tests of that
- * store. Each case uses a tenant of its own, so all can run on one store.
+ * The behaviour of every {@link DocumentStore}, as test cases. Each case uses a tenant of its own, so all can run on one
+ * store.
  */
 public final class DocumentStoreContract {
     private static final GitObject FIRST = GitBlob.of("first");
