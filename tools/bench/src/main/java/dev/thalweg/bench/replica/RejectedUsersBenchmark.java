@@ -6,13 +6,18 @@ import dev.thalweg.bench.Page;
 import dev.thalweg.bench.Rounds;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.container.Resolved;
+import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.storage.DocumentKey;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,9 +25,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
@@ -30,9 +38,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ./dev bench rejected-users}: how long a typist waits while a rule keeps rejecting the edits of others. */
+/** {@code ./dev bench rejected-users}: how long a typist waits while the service keeps refusing the edits of others. */
 @Command(name = "rejected-users", mixinStandardHelpOptions = true, sortOptions = false, description = {
-    "Types in a large board, alone and beside users who repeat an edit that a rule rejects."})
+    "Types in a large board: alone, beside users who repeat an edit that a rule rejects, and beside late edits."})
 public final class RejectedUsersBenchmark implements Callable<Integer> {
     private static final DocumentType<Container> BOARD = DocumentType.of(
             ContainerSchema.builder().object("cards", SharedMap.TYPE).object("notes", SharedString.TYPE).build());
@@ -42,16 +50,18 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
     @Option(names = "--cards", defaultValue = "10000", description = "Cards, each with a string (${DEFAULT-VALUE}).")
     private int cards;
 
-    @Option(names = "--users", defaultValue = "10", description = "Users whose edits are rejected (${DEFAULT-VALUE}).")
+    @Option(names = "--users", defaultValue = "10", description = "Users whose edits are refused (${DEFAULT-VALUE}).")
     private int users;
 
-    @Option(names = "--seconds", defaultValue = "20", description = "Duration of each measurement (${DEFAULT-VALUE}).")
+    @Option(names = "--seconds", defaultValue = "12", description = "Duration of each measurement (${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
-    private final AtomicInteger rejections = new AtomicInteger();
+    /* The batches that the service has applied and then refused. */
+    private final AtomicInteger refusals = new AtomicInteger();
+    private final AtomicInteger removedCards = new AtomicInteger();
 
     @Override
     public Integer call() throws Exception {
@@ -67,8 +77,11 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
         Path folder = Files.createTempDirectory(Path.of("tools", "bench", "target"), "rejected-users");
         String table;
         try (EmbeddedService service = EmbeddedService.builder().folder(folder).port(0).rule(rule)
-                .tenant("bench", UUID.randomUUID().toString()).start()) {
-            table = measure(service);
+                .settings(settings -> settings.withMonitor(new Refusals()))
+                .tenant("bench", UUID.randomUUID().toString())
+                .start()) {
+            table = "| the other users | refused edits | keys | median wait, ms | p90, ms | longest, ms |\n"
+                    + "|---|--:|--:|--:|--:|--:|\n" + besideRejections(service) + besideLateEdits(service);
         } finally {
             try (Stream<Path> files = Files.walk(folder)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -85,41 +98,57 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
         return 0;
     }
 
-    private String measure(EmbeddedService service) throws InterruptedException {
-        SharedDocument<Container> typist = join(service.client("typist").open("board", BOARD, this::addCards));
-        List<SharedDocument<Container>> others = new ArrayList<>();
-        for (int i = 0; i < users; i++) {
-            others.add(join(service.client("user " + i).open("board", BOARD)));
+    private String besideRejections(EmbeddedService service) throws InterruptedException {
+        try (Board board = new Board(service, "rejections")) {
+            String idle = row("do nothing", board.typist);
+            for (SharedDocument<Container> other : board.others) {
+                board.repeat(other, () -> other.edit(parts -> cardsOf(parts).set("budget", JsonValue.of(900))));
+            }
+            return idle + row("repeat a rejected edit", board.typist);
         }
-        for (int i = 0; i < WARM_UP_KEYS; i++) {
-            type(typist);
+    }
+
+    /* It has a board of its own, because the rejections have used up the refusal-time of theirs. */
+    private String besideLateEdits(EmbeddedService service) throws InterruptedException {
+        try (Board board = new Board(service, "late");
+                SharedDocument<Container> author = join(service.client("author").open("late", BOARD))) {
+            for (SharedDocument<Container> other : board.others) {
+                board.repeat(other, () -> removeUnseenWords(other, author));
+            }
+            return row("remove cards that were just edited", board.typist);
         }
-        String before = row(typist, 0);
-        AtomicBoolean repeating = new AtomicBoolean(true);
-        for (SharedDocument<Container> other : others) {
-            other.onRejectedEdit(edit -> {
-                rejections.incrementAndGet();
-                if (repeating.get()) {
-                    setBudget(other);
-                }
-            });
-            setBudget(other);
-        }
-        String beside = row(typist, users);
-        repeating.set(false);
-        return "| rejected users | rejections | keys | median wait, ms | p90, ms | longest, ms |\n"
-                + "|--:|--:|--:|--:|--:|--:|\n" + before + beside;
+    }
+
+    /* A client receives nothing during an edit, so it is the service that finds the removal late. */
+    private void removeUnseenWords(SharedDocument<Container> user, SharedDocument<Container> author) {
+        String card = "card " + removedCards.getAndIncrement() % cards;
+        user.edit(parts -> {
+            cardsOf(parts).delete(card);
+            join(CompletableFuture.runAsync(() -> {
+                author.edit(own -> textOf(own, card).insertText(0, "Urgent: "));
+                join(author.synced());
+            }, Thread::startVirtualThread));
+        });
+    }
+
+    private static SharedMap cardsOf(Container board) {
+        return board.object("cards", SharedMap.TYPE);
+    }
+
+    private static SharedString textOf(Container board, String card) {
+        Handle handle = Objects.requireNonNull(Handle.read(cardsOf(board).get(card)));
+        return (SharedString) ((Resolved.Structure) board.resolve(handle)).object();
     }
 
     private void addCards(Container board) {
         for (int i = 0; i < cards; i++) {
             SharedString text = board.create(SharedString.TYPE);
             text.insertText(0, "Card " + i + " and what is to be done".repeat(8));
-            board.object("cards", SharedMap.TYPE).set("card " + i, board.handle(text).toJson());
+            cardsOf(board).set("card " + i, board.handle(text).toJson());
         }
     }
 
-    private String row(SharedDocument<Container> typist, int rejectedUsers) throws InterruptedException {
+    private String row(String others, SharedDocument<Container> typist) throws InterruptedException {
         DoubleStream.Builder millis = DoubleStream.builder();
         for (long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos(); System.nanoTime() < end;) {
             long start = System.nanoTime();
@@ -128,8 +157,7 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
             Thread.sleep(PAUSE);
         }
         double[] waits = millis.build().sorted().toArray();
-        return String.format(Locale.ROOT, "| %d | %,d | %,d | %,.1f | %,.1f | %,.1f |\n", rejectedUsers,
-                rejections.get(),
+        return String.format(Locale.ROOT, "| %s | %,d | %,d | %,.1f | %,.1f | %,.1f |\n", others, refusals.get(),
                 waits.length, Rounds.median(waits), waits[waits.length * 9 / 10], waits[waits.length - 1]);
     }
 
@@ -138,7 +166,54 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
         join(typist.synced());
     }
 
-    private static void setBudget(SharedDocument<Container> user) {
-        user.edit(board -> board.object("cards", SharedMap.TYPE).set("budget", JsonValue.of(900)));
+    /** A new board that all users have opened. */
+    private final class Board implements AutoCloseable {
+        final SharedDocument<Container> typist;
+        final List<SharedDocument<Container>> others = new ArrayList<>();
+        private final ExecutorService repetitions = Executors.newCachedThreadPool();
+        private volatile boolean closed;
+
+        Board(EmbeddedService service, String id) {
+            typist = join(service.client("typist").open(id, BOARD, RejectedUsersBenchmark.this::addCards));
+            for (int i = 0; i < users; i++) {
+                others.add(join(service.client("user " + i).open(id, BOARD)));
+            }
+            for (int i = 0; i < WARM_UP_KEYS; i++) {
+                type(typist);
+            }
+            refusals.set(0);
+        }
+
+        /** Makes an edit now, and again whenever the user gets it back. */
+        void repeat(SharedDocument<Container> user, Runnable edit) {
+            user.onRejectedEdit(returned -> {
+                if (!closed) {
+                    repetitions.execute(edit);
+                }
+            });
+            repetitions.execute(edit);
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+            repetitions.close();
+            others.forEach(SharedDocument::discardAndClose);
+            typist.close();
+        }
+    }
+
+    private final class Refusals implements ServerMonitor {
+        @Override
+        public void rejected(DocumentKey document, String reason) {
+            refusals.incrementAndGet();
+        }
+
+        @Override
+        public void deferred(DocumentKey document, String reason) {
+            if (reason.equals(Reasons.outdated())) {
+                refusals.incrementAndGet();
+            }
+        }
     }
 }
