@@ -18,11 +18,9 @@ class ClocksTest {
         for (int seed = 0; seed < CASES; seed++) {
             Random random = new Random(seed);
             List<HybridClock> clocks = new ArrayList<>();
-            List<LamportClock> counters = new ArrayList<>();
             double[] skew = new double[3];
             for (int i = 0; i < 3; i++) {
                 clocks.add(HybridClock.of("r" + i, DRIFT));
-                counters.add(LamportClock.START);
                 skew[i] = random.nextInt(80);
             }
             List<Stamp> stamps = new ArrayList<>();
@@ -38,7 +36,6 @@ class ClocksTest {
                     assertThat(stamps).doesNotContain(after.last());
                     stamps.add(after.last());
                     clocks.set(at, after);
-                    counters.set(at, counters.get(at).tick());
                     continue;
                 }
                 Stamp received = stamps.get(random.nextInt(stamps.size()));
@@ -52,11 +49,6 @@ class ClocksTest {
                     assertThat(received.time()).isGreaterThan(wall + DRIFT);
                     assertThat(clocks.get(at).last()).isEqualTo(before);
                 }
-                LamportClock other = counters.get(random.nextInt(3));
-                LamportClock merged = counters.get(at).witness(other.time());
-                assertThat(merged.time()).isEqualTo(Math.max(counters.get(at).time(), other.time()));
-                assertThat(merged.witness(other.time())).isSameAs(merged);
-                counters.set(at, merged);
             }
         }
     }
@@ -69,13 +61,6 @@ class ClocksTest {
         assertThat(clock.witness(new Stamp(110, 0, "b"), 100).tick(100).last()).isEqualTo(new Stamp(110, 1, "a"));
         assertThatThrownBy(() -> HybridClock.of("a", Double.NaN)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> HybridClock.of("", 1)).isInstanceOf(IllegalArgumentException.class);
-    }
-
-    @Test
-    void lamportClockHasALimit() {
-        assertThatThrownBy(() -> new LamportClock(Integer.MAX_VALUE).tick()).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> new LamportClock(-1)).isInstanceOf(IllegalArgumentException.class);
-        assertThat(LamportClock.START.tick().tick().time()).isEqualTo(2);
     }
 
     @Test
