@@ -2,8 +2,8 @@ package dev.thalweg.service.console;
 
 import static dev.thalweg.server.http.internal.route.Permission.ANYONE;
 
-import dev.thalweg.bytes.Hex;
 import dev.thalweg.server.http.HttpEndpoint;
+import dev.thalweg.server.http.internal.rest.StaticPages;
 import dev.thalweg.server.http.internal.route.DeclaredRoutes;
 import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.Route;
@@ -12,8 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +87,8 @@ final class ConsolePages implements HttpEndpoint, DeclaredRoutes {
         String text = FONT.matcher(new String(bytes, StandardCharsets.UTF_8)).replaceAll(ConsolePages::font);
         return new Response(200, Map.of(), text)
                 .withHeader("content-type", TYPES.get(name.substring(name.lastIndexOf('.') + 1)) + "; charset=utf-8")
-                .withHeader("cache-control", "no-cache").withHeader("etag", "\"" + digest(text) + "\"")
+                .withHeader("cache-control", "no-cache")
+                .withHeader("etag", StaticPages.tag(text.getBytes(StandardCharsets.UTF_8)))
                 .withHeader("content-security-policy", POLICY).withHeader("referrer-policy", "no-referrer")
                 .withHeader("cross-origin-opener-policy", "same-origin")
                 .withHeader("cross-origin-resource-policy", "same-origin");
@@ -106,15 +105,6 @@ final class ConsolePages implements HttpEndpoint, DeclaredRoutes {
             return stream == null ? null : stream.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static String digest(String text) {
-        try {
-            return Hex.encode(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)))
-                    .substring(0, 32);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 }
