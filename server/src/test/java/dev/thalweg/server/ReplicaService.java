@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A service whose documents have real structures, with clients that write their operations by hand. */
@@ -42,6 +43,8 @@ final class ReplicaService implements AutoCloseable, ServerMonitor {
 
     final FaultyStore store = new FaultyStore(new MemoryStore());
     final AtomicInteger loads = new AtomicInteger();
+    /** Its permit lets loads of replicas end. */
+    final Semaphore loading = new Semaphore(1);
     final List<String> rejections = new CopyOnWriteArrayList<>();
     final List<String> deferrals = new CopyOnWriteArrayList<>();
     final List<Throwable> failures = new CopyOnWriteArrayList<>();
@@ -157,6 +160,8 @@ final class ReplicaService implements AutoCloseable, ServerMonitor {
 
     @Override
     public void replicaLoaded(DocumentKey document, long nanos) {
+        loading.acquireUninterruptibly();
+        loading.release();
         loads.incrementAndGet();
     }
 

@@ -6,6 +6,7 @@ import static dev.thalweg.server.ReplicaService.set;
 import static dev.thalweg.testkit.async.Futures.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.Decision;
@@ -93,9 +94,9 @@ class ReplicaTest {
         assertThat(service.rejections).containsExactly("No", "No");
     }
 
-    @Test
-    void inALargeDocumentOnlyTheFirstRejectionOfAUserMakesOthersWaitForALoad() throws Exception {
-        String id = start(ResourceLimits.DEFAULT.with(Limit.REFUSAL_TIME, 60_000), submission -> {
+    /* Returns the only writer of a document above 2 MiB, in which edits with the word "bad" are rejected. */
+    private Writer writerOfLargeDocument(String id) throws Exception {
+        service.server.started().replicas().addCheck(submission -> {
             editOf(submission).apply();
             return mentions(submission, "bad") ? new Decision.Reject("No") : Decision.ACCEPT;
         });
@@ -103,20 +104,60 @@ class ReplicaTest {
         for (int i = 0; i < 8; i++) {
             ada.accepted(set("large" + i, '"' + "x".repeat(400_000) + '"'));
         }
+        return ada;
+    }
+
+    @Test
+    void inALargeDocumentOnlyTheFirstRejectionMakesOthersWaitForALoad() throws Exception {
+        String id = start(ResourceLimits.DEFAULT.with(Limit.REFUSAL_TIME, 60_000));
+        Writer ada = writerOfLargeDocument(id);
         service.writer(id, "ben").refused(set("bad", "1"));
         ada.accepted(set("a", "1"));
 
-        for (String key : List.of("b", "c")) {
-            Writer ben = service.writer(id, "ben");
-            ben.accepted(set("own", "1"));
-            ada.accepted(set("before " + key, "1"));
-            ben.refused(set("bad", "1"));
-            int loads = service.loads.get();
-            ada.accepted(set(key, "1"));
-            assertThat(service.loads).hasValue(loads);
+        for (String user : List.of("cy", "ben", "cy")) {
+            await().until(() -> service.server.started().replicas().count() == 2);
+            Writer other = service.writer(id, user);
+            ada.accepted(set("before " + user, "1"));
+            service.loading.acquire();
+            try {
+                other.refused(set("bad", "1"));
+                ada.accepted(set("after " + user, "1"));
+            } finally {
+                service.loading.release();
+            }
         }
-        assertThat(service.keys(id)).contains("a", "b", "c", "before b", "before c", "own").doesNotContain("bad");
+        assertThat(service.keys(id)).contains("a", "before ben", "after ben", "before cy", "after cy")
+                .doesNotContain("bad");
         assertThat(service.deferrals).isEmpty();
+    }
+
+    @Test
+    void aUserWhoIsEditingDoesNotWaitForTheRejectionsOfManyNewOnes() throws Exception {
+        List<String> checked = new CopyOnWriteArrayList<>();
+        String id = start(ResourceLimits.DEFAULT.with(Limit.REFUSAL_TIME, 60_000), submission -> {
+            checked.add(submission.claims().user().string("id"));
+            return Decision.ACCEPT;
+        });
+        Writer ada = writerOfLargeDocument(id);
+        List<Writer> others = List.of(service.writer(id, "cy"), service.writer(id, "di"));
+        service.writer(id, "ben").refused(set("bad", "1"));
+        checked.clear();
+
+        service.loading.acquire();
+        try {
+            for (Writer other : others) {
+                other.send(set("bad", "1"), "{}");
+                other.socket.ping();
+            }
+            ada.send(set("a", "1"), "{}");
+            ada.socket.ping();
+        } finally {
+            service.loading.release();
+        }
+        for (Writer other : others) {
+            assertThat(other.nack()).startsWith("403");
+        }
+        assertThat(checked).containsExactly("ada", "cy", "di");
     }
 
     @Test

@@ -177,6 +177,11 @@ final class Admission {
         return budget.hasRefused(user) && budget.waitNanos(user) == 0;
     }
 
+    /** Returns whether a batch has cost the replica within the last minute. */
+    boolean expectsRefusals() {
+        return budget.hasRefusedAny();
+    }
+
     /** Returns the seconds for which edits of a member's user are deferred because of what earlier refusals have cost. */
     double delay(Member member) {
         long wait = budget.waitNanos(Credential.user(member.client().user()));

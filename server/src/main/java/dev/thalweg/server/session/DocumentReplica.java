@@ -39,6 +39,8 @@ final class DocumentReplica {
     private long capacity;
     private long loadedBytes;
     private long loadNanos;
+    /* The estimate after the last load or round, also of a replica that is gone. */
+    private long lastBytes;
 
     DocumentReplica(SessionContext context, DocumentKey key) {
         this.context = context;
@@ -67,6 +69,7 @@ final class DocumentReplica {
         if (replica == null) {
             return;
         }
+        lastBytes = replica.bytes();
         if (replica.bytes() > capacity || summarized && replica.bytes() > MAX_GROWTH * loadedBytes + SMALL) {
             discard();
         } else {
@@ -132,6 +135,11 @@ final class DocumentReplica {
         replicas.remove(this);
     }
 
+    /** Returns whether the next batch would have to wait for a load. */
+    boolean isMissing() {
+        return current == null && !spare.isReady();
+    }
+
     /**
      * Loads a {@link SpareReplica} if the document is large and the memory has room.
      *
@@ -142,7 +150,7 @@ final class DocumentReplica {
     boolean prepareSpare(List<LoggedMessage> unwritten, Runnable then) {
         try {
             // The previous one may be needed as the first.
-            if (loadedBytes < SPARE_FROM || get(unwritten) == null) {
+            if (lastBytes < SPARE_FROM || get(unwritten) == null) {
                 return false;
             }
         } catch (StoreException | RuntimeException e) {
@@ -150,7 +158,7 @@ final class DocumentReplica {
             return false;
         }
         long limit = capacity;
-        return replicas.hasRoomFor(loadedBytes) && spare.prepare(() -> {
+        return replicas.hasRoomFor(lastBytes) && spare.prepare(() -> {
             long start = System.nanoTime();
             try {
                 Replica replica = replicas.read(key, limit, sessionUsers);
@@ -188,6 +196,7 @@ final class DocumentReplica {
             }
             current = replica;
             loadedBytes = replica.bytes();
+            lastBytes = loadedBytes;
             if (taken == null) {
                 long nanos = System.nanoTime() - start;
                 loadNanos = cpuStart < 0 ? nanos : Math.max(0, cpuNanos() - cpuStart);

@@ -132,6 +132,8 @@ final class Ordering {
         int resumeAt;
         /* The number of its entries among the parked messages. */
         int parked;
+        /* Whether the checks have decided on one of its edits. The first ones may have been made offline. */
+        boolean checked;
         /* Whether it uses Levee's protocol. */
         boolean phoenix;
 
@@ -238,6 +240,7 @@ final class Ordering {
         add(new Step(round -> {
             if (!parks(round, member, messages, received, size)) {
                 receive(round, member, messages, received);
+                keepSpare(round);
             }
         }, size, null));
     }
@@ -394,10 +397,17 @@ final class Ordering {
                 failure -> loop.execute(() -> finished(round, failure, null)));
     }
 
+    /* The next refusal can be another user's first one. */
+    private void keepSpare(Round round) {
+        if (!round.ended && senders.size() > 1 && admission.expectsRefusals() && !replica.isMissing()) {
+            var unused = replica.prepareSpare(round.batch.messages(), this::wake);
+        }
+    }
+
     /* A user whose batch was refused waits until the next refusal would not make the others wait. */
     private boolean parks(Round round, Member member, List<DocumentMessage> messages, long received, long characters) {
         Sender sender = senders.get(member.clientId());
-        if (sender == null || sender.parked == 0 && !(senders.size() > 1 && admission.mayCostReplica(member)
+        if (sender == null || sender.parked == 0 && !(senders.size() > 1 && mayCostReplica(sender)
                 && (!parked.isEmpty() || replica.prepareSpare(round.batch.messages(), this::wake)))) {
             return false;
         }
@@ -405,6 +415,12 @@ final class Ordering {
         waiting.addAndGet(characters);
         parked.add(new Parked(sender, messages, received, characters));
         return true;
+    }
+
+    /* Many clients can return at once. A new one that would wait for a load in any case lets those who are editing go first. */
+    private boolean mayCostReplica(Sender sender) {
+        return admission.mayCostReplica(sender.member) || !sender.checked && admission.expectsRefusals()
+                && (replica.isMissing() || parked.stream().anyMatch(other -> !other.sender().checked));
     }
 
     /* Called on any thread. */
@@ -512,6 +528,7 @@ final class Ordering {
             Decision obstacle = lock.obstacle(sender.member, messages.getFirst().referenceSequenceNumber());
             Decision decision = obstacle != null ? obstacle
                     : admission.decide(sender.member, sender.claims, messages, round.batch.messages(), memory);
+            sender.checked = true;
             if (!(decision instanceof Decision.Accept)) {
                 undo.run();
                 sender.resumeAt = decision instanceof Decision.Reject ? batch.getFirst().clientSequenceNumber() : 0;

@@ -22,6 +22,7 @@ final class RefusalBudget {
     private final Map<String, Debt> debts = new HashMap<>();
     /* When what all users have cost is paid off. */
     private long paidAt;
+    private long refusedAt;
 
     /** @param clock returns nanoseconds */
     RefusalBudget(long millisPerMinute, LongSupplier clock) {
@@ -48,6 +49,11 @@ final class RefusalBudget {
         return debt != null && clock.getAsLong() - debt.refusedAt() < MINUTE;
     }
 
+    /** Returns whether a batch of any user was refused in the last minute. */
+    boolean hasRefusedAny() {
+        return !debts.isEmpty() && clock.getAsLong() - refusedAt < MINUTE;
+    }
+
     /**
      * Counts a refused batch.
      *
@@ -60,6 +66,7 @@ final class RefusalBudget {
         Debt before = debts.get(user);
         debts.put(user, new Debt(now,
                 later(before == null ? now : before.paidAt(), Math.max(reloadNanos + lateNanos, MIN_COST), now)));
+        refusedAt = now;
         paidAt = later(paidAt, reloadNanos, now);
     }
 

@@ -51,19 +51,37 @@ final class SpareReplica {
         if (loaded && replica != null) {
             replicas.keep(this, replica);
         }
+        notifyAll();
     }
 
-    /** Hands it over, or returns null if there is none. It lacks the messages since its load. */
+    /** Returns whether it can be taken without a wait. */
+    synchronized boolean isReady() {
+        return replicas.get(this) != null;
+    }
+
+    /** Hands it over when a running load has ended, or returns null if there is none. It lacks the messages since its load. */
     synchronized @Nullable Replica take() {
+        try {
+            // A load of the caller's own would have to wait for that one, too.
+            while (loading) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         Replica replica = replicas.get(this);
-        replicas.remove(this);
-        loaded = false;
+        forget();
         return replica;
     }
 
     /** Forgets it, because the log alone would not bring it up to date. */
     synchronized void drop() {
         drops++;
-        var unused = take();
+        forget();
+    }
+
+    private void forget() {
+        replicas.remove(this);
+        loaded = false;
     }
 }
