@@ -4,6 +4,7 @@ import { test } from "node:test";
 import { nameOf } from "./node_modules/thalweg/elements/authors.js";
 import { withoutRebuild } from "./node_modules/thalweg/elements/history/rebuilds.js";
 import { Names } from "./node_modules/thalweg/elements/history/names.js";
+import { overwrittenBy } from "./node_modules/thalweg/elements/history/overwritten.js";
 import { failureOf, resultOf } from "./node_modules/thalweg/elements/history/results.js";
 import { messagesFor } from "./node_modules/thalweg/elements/messages/index.js";
 
@@ -54,4 +55,22 @@ test("a result names rows by their titles, and understands the lines of an earli
         "The version was restored in part. Left unchanged: “Cy” (Pets). Cannot be brought back: “Bo” (Pets), Visits of “Ari”.");
     const omitted = ["form: the field pets.0.age, which no user can change", "notes: the linked text, which was empty then and stays as it is"];
     assert.equal(resultOf({ omitted }, names, false), "The version was restored in part. Left unchanged: Age (Pets), Notes.");
+});
+
+const inRow = (id, path, values) => ({ part: "form", path: path.split("."), kind: "set", identifiers: [id], ...values });
+
+test("a preview names a returning row by its title, and never by a position that it may not get", () => {
+    const names = new Names({ initialObjects: {} }, messagesFor("en"), "en", { querySelectorAll: () => [] }, 0);
+    names.addRows([inRow("items:7", "items.1", { kind: "insert", after: { id: "items:7", name: "seat", amount: 2 } }),
+        inRow("items:8", "items.2", { kind: "insert", after: { id: "items:8", amount: 3 } })]);
+    assert.equal(names.field(inRow("items:7", "items.1.amount")), "Amount of “seat”");
+    assert.equal(names.field(inRow("items:8", "items.2.amount")), "Amount (Items)");
+});
+
+test("it names only the users who have changed what it changes", () => {
+    const by = (id, ...changes) => ({ user: { id }, changes });
+    const edits = [by("ada", inRow("a", "items.0.amount")), by("bob", inRow("b", "items.1.amount")), by("cy", inRow("a", "items.0.name")),
+        by("dee", inRow("c", "items.2.name")), by("eve", change(["city"], "Bonn", "Ulm")), by("ada", inRow("a", "items.3.amount"))];
+    const restore = [inRow("a", "items.4.amount"), inRow("c", "items.1", { kind: "remove" })];
+    assert.deepEqual(overwrittenBy(restore, edits).map(({ id }) => id), ["ada", "dee"]);
 });

@@ -1,13 +1,18 @@
 // The card that shows what a restore will do, and asks whether to do it.
 
 import type { RestorePreview, StoredChange, StoredEdit, ThalwegError } from "../../thalweg.js";
+import { nameOf } from "../authors.js";
 import { button, h, setAttributes, setChildren, setText } from "../dom.js";
 import { charactersOf, isText } from "./changes.js";
 import { Differences } from "./differences.js";
 import { itemOf, marked } from "./items.js";
 import type { Names } from "./names.js";
+import { overwrittenBy } from "./overwritten.js";
 import { forecastOf } from "./results.js";
 import type { Host } from "./row.js";
+
+/* How many of the latest operations are searched for the authors of what a restore takes back. */
+const SEARCHED_OPERATIONS = 3000;
 
 /** A version, or with `only` one field, row or text of it. */
 export interface Target {
@@ -15,12 +20,12 @@ export interface Target {
     readonly only?: StoredChange;
 }
 
-/* A restore inserts the earlier words before it removes the present ones, but readers expect the other order. */
+/* A restore goes from the start to the end. It inserts the earlier words before it removes the present ones beside them, but readers expect the other order. */
 function inReadingOrder(changes: readonly StoredChange[]): StoredChange[] {
     const ordered: StoredChange[] = [];
     for (const change of changes) {
         const last = ordered.at(-1);
-        const isReplaced = change.kind === "remove" && last?.kind === "insert" && last.position! + charactersOf(last).length === change.position;
+        const isReplaced = change.kind === "remove" && last?.kind === "insert" && change.position! <= last.position! + charactersOf(last).length;
         ordered.splice(isReplaced ? -1 : ordered.length, 0, change);
     }
     return ordered;
@@ -29,11 +34,21 @@ function inReadingOrder(changes: readonly StoredChange[]): StoredChange[] {
 function itemsOf({ changes }: RestorePreview, names: Names, describe: Host["element"]["describe"]): (Element | false)[] {
     const differences = new Differences();
     differences.add({ changes } as StoredEdit);
+    names.addRows(changes);
     return differences.list().filter(({ change }) => describe?.(change.stored) !== "").map((difference) => itemOf(difference, names, ({ change }) => {
         const passages = inReadingOrder(changes.filter((each) => each.structure === change.structure && isText(each) && each.kind !== "format"))
             .map((each) => marked(each.kind === "remove" ? "del" : "ins", charactersOf(each).join("").trim(), names)).filter(Boolean);
         return passages.length > 0 ? passages.flatMap((passage) => [passage, " "]) : [names.texts.valueChanged];
     }));
+}
+
+async function authorsOf({ changes }: RestorePreview, { point }: Target, { timeline, element: { container, texts } }: Host): Promise<string> {
+    const present = Math.max(timeline.current, container?.sequenceNumber ?? 0);
+    const edits = changes.length === 0 ? [] : await timeline.client.changes(timeline.id, Math.max(point, present - SEARCHED_OPERATIONS), present)
+        // The preview is useful without them.
+        .catch((error: unknown) => console.warn("Thalweg:", error));
+    const authors = overwrittenBy(changes, edits ?? []).map((user) => nameOf(user, texts)).join(", ");
+    return authors && texts.historyAuthors(authors);
 }
 
 /** Returns the card, and begins to load its preview. */
@@ -56,10 +71,11 @@ export function confirmation(question: string, target: Target, host: Host, close
         const result = await host.preview(target)
             .catch((error: Partial<ThalwegError>) => (error.status === 404 ? undefined : Promise.reject(error)))
             .finally(() => setText(note, ""));
+        const authors = result && await authorsOf(result, target, host);
         shown = result ?? {};
         if (result) {
             const names = host.names();
-            setChildren(list, itemsOf(result, names, describe));
+            setChildren(list, [...itemsOf(result, names, describe), !!authors && h("div", "muted", { dir: "auto" }, authors)]);
             setText(note, forecastOf(result, names));
             note.before(list.hasChildNodes() ? list : "");
         }

@@ -4,7 +4,7 @@ import { labelOf, originOf } from "../../forms/origin.js";
 import type { Container, StoredChange } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { bodyOf, inWords, isUuid, memberOf, titleOf } from "../values.js";
-import { isIndex } from "./changes.js";
+import { isElement, isIndex } from "./changes.js";
 import { labelled, type Labelled } from "./labels.js";
 
 const MAX_QUOTE_LENGTH = 120;
@@ -12,10 +12,22 @@ const MAX_QUOTE_LENGTH = 120;
 /* Returns the keys after the last index, which are the name of a control in its row. */
 const nameOf = (path: readonly string[]) => path.slice(path.findLastIndex(isIndex) + 1).filter((key) => !isUuid(key)).join(".");
 
+/* Adds the objects that the arrays in a value have, by each string that may be their identifier. */
+function collectRows(value: unknown, isRow: boolean, found: Map<unknown, object>): void {
+    for (const [key, member] of Object.entries(typeof value === "object" ? value ?? {} : {})) {
+        // Another row can refer to the identifier.
+        if (isRow && typeof member === "string" && (key === "id" || !("id" in (value as object)) && !found.has(member))) {
+            found.set(member, value as object);
+        }
+        collectRows(member, Array.isArray(value), found);
+    }
+}
+
 /** It caches what it reads from the document and the page, so use it for one update only. */
 export class Names {
     readonly #rows = new Map<string, Map<unknown, object>>();
     readonly #labelled = new Map<string, Labelled>();
+    readonly #added = new Set<unknown>();
 
     /**
      * @param page has the forms of the document
@@ -33,6 +45,14 @@ export class Names {
     /** Returns the present body of the comment that a change has added, or undefined if that was deleted. */
     comment({ part, path }: StoredChange): string | undefined {
         return bodyOf((memberOf(this.container.initialObjects, part) as { get?(key?: string): unknown } | undefined)?.get?.(path[0]));
+    }
+
+    /** Lets it name the rows that some changes would add, which the document lacks. */
+    addRows(changes: readonly StoredChange[]): void {
+        for (const { part, after, identifiers } of changes.filter((change) => change.kind === "insert" && isElement(change))) {
+            collectRows(after, true, this.#rowsOf(part));
+            this.#added.add(identifiers?.at(-1) ?? null);
+        }
     }
 
     /** Names the place with a path, which is that of the change or of its list. */
@@ -56,6 +76,10 @@ export class Names {
         if (title !== undefined && title === memberOf(node, key)) {
             // The values of the change name the row.
             return label;
+        }
+        if (!title && this.#added.has(identifiers.at(-1))) {
+            // A link may give that row another position.
+            return this.column(part, path);
         }
         const row = this.quote(title) || `${this.label(part, path.slice(0, index))} ${number}`;
         return name ? this.texts.valueField(label, row) : row;
@@ -120,17 +144,8 @@ export class Names {
     #rowsOf(part: string): Map<unknown, object> {
         let rows = this.#rows.get(part);
         if (!rows) {
-            const found = rows = new Map<unknown, object>();
-            const visit = (value: unknown, isRow: boolean) => {
-                for (const [key, member] of Object.entries(typeof value === "object" ? value ?? {} : {})) {
-                    // Another row can refer to the identifier.
-                    if (isRow && typeof member === "string" && (key === "id" || !("id" in (value as object)) && !found.has(member))) {
-                        found.set(member, value as object);
-                    }
-                    visit(member, Array.isArray(value));
-                }
-            };
-            visit((memberOf(this.container.initialObjects, part) as { toJson?(): unknown } | undefined)?.toJson?.(), false);
+            rows = new Map<unknown, object>();
+            collectRows((memberOf(this.container.initialObjects, part) as { toJson?(): unknown } | undefined)?.toJson?.(), false, rows);
             this.#rows.set(part, rows);
         }
         return rows;

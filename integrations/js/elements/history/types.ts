@@ -19,7 +19,8 @@ export interface HistoryProperties extends CommonProperties {
      *
      * The first 20 periods take three requests: for the periods, the named versions and the changes. Each further page takes two. The
      * changes of a page are loaded for its latest 3,000 operations, and those of other periods when the user opens them. A comparison
-     * loads all changes between its versions, and takes one more request for each changed text.
+     * loads all changes between its versions, and takes one more request for each changed text. The preview of a restore also
+     * loads the changes since its version, at most those of 3,000 operations, to name the users whose work it takes back.
      *
      * While the element is visible, it asks for what is new after a pause of one second in the edits, and every 15 seconds during
      * continuous editing. A version that another user names appears with the next edit, or when the element becomes visible again.
