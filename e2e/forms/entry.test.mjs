@@ -1,7 +1,7 @@
 // Each event of a field's state machine, in each state.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { INITIAL, next, problemIn } from "./node_modules/thalweg/forms/entry.js";
+import { INITIAL, isRounded, next, problemIn } from "./node_modules/thalweg/forms/entry.js";
 import { BLOCKED, CHANGED, formProblem, INCOMPLETE, INVALID, INVALID_VALUE, LATE_WRITE, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
 
 const ENTRIES = {
@@ -187,4 +187,10 @@ test("rejected ticks add up with those that have arrived, without a question", (
     const [waiting, effects] = next(state, rejected(OTHER_INVALID, { text: "a", chosen: true, seen: [[]] }));
     assert.deepEqual(effects, [{ type: "showText", text: "b\na" }]);
     assert.deepEqual(next(waiting, finish("submit"))[1], [{ type: "write" }]);
+});
+
+test("only the user's number with fewer decimals counts as rounded", () => {
+    const check = ([written, stored]) => isRounded({ ...INITIAL, written, stored });
+    assert.deepEqual([["1.239", "1.24"], ["1.239", "1.23"], [-0.5, -1], ["0.001", "0.00"]].filter((pair) => !check(pair)), []);
+    assert.deepEqual([["1.240", "1.24"], ["1.2", "1.24"], ["1.239", "1.25"], [undefined, "1"], ["1.5", undefined], ["1.5", ""]].filter(check), []);
 });

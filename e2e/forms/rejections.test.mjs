@@ -30,6 +30,7 @@ const CASES = {
         "shown", "notice amount no, hide reason"],
     "the value of a button": [{ path: "status", candidates: [field("status", { hasPath: true })] }, "shown", "notice status no, hide all"],
     "a new row": [{ row: row(false), candidates: [field("amount")] }, "shown", "refill line"],
+    "a new row that waits for an invalid one": [{ row: row(true), waiting: "line", candidates: [] }, "shown", "wait line"],
     "a new row that was corrected": [{ row: row(true), candidates: [] }, "corrected", "addAgain line, hide all"],
 
     "a corrected value": [{ candidates: [corrected("amount")] }, "corrected", "forgetEarlier amount, hide all"],
@@ -62,7 +63,7 @@ const CASES = {
 function wordsOf(action) {
     const { type, problem, withWork, fields = [] } = action;
     const reason = problem === OTHER_INVALID ? "waits" : problem?.reason.replace(/^This was not saved (because of) the field “(.+)”\.$/, "$1 $2");
-    return [type, action.field ?? action.group ?? action.row, reason, type === "hide" && (withWork ? "all" : "reason"), ...fields].filter(Boolean).join(" ");
+    return [type, action.field ?? action.group ?? action.row ?? action.work, reason, type === "hide" && (withWork ? "all" : "reason"), ...fields].filter(Boolean).join(" ");
 }
 
 for (const [name, [facts, expected, steps]] of Object.entries(CASES)) {

@@ -54,6 +54,19 @@ export function block(host: Element, blocked: boolean): void {
     own(host, `:is(thalweg-threads, thalweg-history):not([${LIVE}], [hidden])`).forEach((each) => mark(each, "hidden"));
 }
 
+/** Runs a function that ends the bindings, and leaves copies of their rows in the page. The next binding removes these. */
+export function keepingRows(host: Element, unbind: () => void): void {
+    const copies = own(host, "[data-rows] > [data-thalweg-row]:not([data-thalweg-row] *)").map((row) => {
+        const copy = row.cloneNode(true) as Element;
+        // Unlike values and ticks, the chosen options are not cloned.
+        const options = row.querySelectorAll("option");
+        copy.querySelectorAll("option").forEach((option, index) => (option.selected = options[index]!.selected));
+        return { list: row.parentElement!, row, copy };
+    });
+    unbind();
+    copies.forEach(({ list, row, copy }) => row.isConnected || list.append(copy));
+}
+
 /** Says that editing is impossible. */
 export function showFailure(host: Element, reason: "old" | "failed"): void {
     const note = document.createElement("p");

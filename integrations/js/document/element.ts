@@ -5,7 +5,7 @@ import type { Unsubscribe } from "../stores/store.js";
 import { page, pageChanged } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 import { Bindings } from "./bindings.js";
-import { block, ELEMENTS, FORMS, LIVE, own } from "./controls.js";
+import { block, ELEMENTS, FORMS, keepingRows, LIVE, own } from "./controls.js";
 import type { Bound } from "./definition.js";
 import type { Modules } from "./modules.js";
 import { followLibraries } from "./navigation.js";
@@ -112,7 +112,9 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
             outdatedForms[isOutdated ? "add" : "delete"](container);
             pageChanged();
         }
-        if (container !== bindings?.container || value !== bindings?.value) {
+        if (isOutdated && bindings?.value) {
+            keepingRows(host, release);
+        } else if (container !== bindings?.container || value !== bindings?.value) {
             release();
         }
         const ready = filesFor(host, link).map(need).every(Boolean);

@@ -26,6 +26,7 @@ import { PastedLinks } from "./pasted-links.js";
 import { pictures, type Upload } from "./pictures.js";
 import { Toolbar } from "./toolbar.js";
 import type { EditorProperties } from "./types.js";
+import { WaitingWords } from "./waiting.js";
 
 /* Signs at the start of a line begin these blocks. Inside a line they stay text, as in "20 * 30 * 40". */
 const TYPED_BLOCKS = ["blockquote", "bulletList", "codeBlock", "heading", "horizontalRule", "orderedList", "taskItem"];
@@ -94,8 +95,10 @@ export class EditorElement extends BaseElement implements EditorProperties {
         const element = h("div", "editor-text");
         // In pixels. The toolbar stays at the top of the window, and must not cover the caret.
         const clearance = { get top() { return (element.previousElementSibling?.clientHeight ?? 0) + 20; }, right: 5, bottom: 24, left: 5 };
+        const waiting = new WaitingWords(container, name, text, () => this.suggestions, () => this.#running?.editor.view);
         const editor = new Editor({
             element,
+            onUpdate: () => waiting.update(),
             injectCSS: false,
             enableInputRules: TYPED_BLOCKS,
             enablePasteRules: [PastedLinks.name],
@@ -132,6 +135,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
         }
         announce(view.dom);
         return () => {
+            waiting.close();
             const { anchor, head } = view.state.selection;
             this.#left = this.matches(":focus-within") ? { key, anchor, head } : undefined;
             this.#running = undefined;

@@ -1,17 +1,22 @@
 import { isObject } from "../internal/json.js";
+import type { WaitingWork } from "../stores/shown.js";
 import { watch } from "../stores/values.js";
 import type { RejectedEdit } from "../thalweg.js";
 import type { Form } from "./form.js";
+import type { Kept } from "./kept.js";
 import type { Entered } from "./new-row.js";
 import { isEditOf, mayStore, startsWith, touches, writesOf } from "./operations.js";
 import type { Rows } from "./rows.js";
 import { copierOf, identifierOf, isNode } from "./sources.js";
 
 /** A row that the user has added, until the service has decided on it. A rejection also takes back the later edits of the row. */
-export class AddedRow {
+export class AddedRow implements WaitingWork {
     readonly kind = "row";
-    /** Creates the row with its latest values, if it was edited. */
-    copy: (() => unknown) | undefined;
+    /** Whether the user has edited it since. */
+    isCorrected = false;
+    /** Creates the row with its latest values. */
+    copy!: () => unknown;
+    value!: Kept;
     /** What it had in the controls of `data-new-row`. */
     entered: Entered | undefined;
     /* Those that it was added with. Operations have an identifier in another form. */
@@ -22,19 +27,30 @@ export class AddedRow {
         const { source, page } = form;
         const identifier = isNode(source.value) ? identifierOf(source.value) : undefined;
         this.#values = Object.values(source.value).filter((value) => value !== identifier && !isObject(value));
+        const remember = () => {
+            this.copy = copierOf(source.value);
+            this.value = { name: list.name, text: form.words() };
+        };
+        remember();
         // By then a rejection has removed the row.
         const unwatch = watch(source.value, () => queueMicrotask(() => {
             if (page.pending.of("row", source.value) !== this) {
                 unwatch();
             } else if (!source.removed()) {
-                this.copy = copierOf(source.value);
+                remember();
+                this.isCorrected = true;
                 this.entered = this.entered && list.newRow?.withValuesOf(form, this.entered);
             }
         }));
     }
 
-    get isCorrected(): boolean {
-        return this.copy !== undefined;
+    get control(): Element {
+        return this.list.addingControl;
+    }
+
+    end(writes: boolean): boolean {
+        // Other rows may have waited for the same index.
+        return writes && this.list.addAgain(this, Infinity);
     }
 
     /** Returns whether a rejection has taken back this row, and only its edits with it. */

@@ -1,11 +1,12 @@
 // Passes the service's decisions on the pending edits of a container to its fields, groups and new rows.
 
 import { onFailedEdit } from "../stores/outdated.js";
-import { displaysOf, markShown, type Outcome } from "../stores/shown.js";
+import { displaysOf, markShown, type Outcome, type WaitingWork } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import type { Container, RejectedEdit, UnsentEdit } from "../thalweg.js";
+import type { AddedRow } from "./added-row.js";
 import type { Field } from "./field.js";
-import { mentions } from "./operations.js";
+import { isEditOf, mentions } from "./operations.js";
 import { originOf } from "./origin.js";
 import type { Page } from "./page.js";
 import { afterPress, isPressed } from "./press.js";
@@ -57,8 +58,11 @@ export class Decisions {
     }
 
     #reject(rejected: RejectedEdit): void {
-        const facts = this.#factsOf(rejected);
-        const { outcome, actions } = route(facts);
+        const row = this.page.pending.all("row").find((each) => each.isRejectedBy(rejected));
+        const facts = this.#factsOf(rejected, row);
+        const waiting = facts.problem.code === INVALID_ROW ? row ?? this.#heldWords(rejected) : undefined;
+        const { outcome, actions } = route({ ...facts, waiting });
+        this.page.pending.set(row?.form.source.value, undefined);
         if (outcome === "shown" && isPressed()) {
             this.isRejectionUnseen = true;
             afterPress(() => setTimeout(() => (this.isRejectionUnseen = false)));
@@ -70,7 +74,13 @@ export class Decisions {
         this.page.outcomes.tell(outcome);
     }
 
-    #factsOf(rejected: RejectedEdit): Facts {
+    /* Makes an editor keep its words, if they are all that is rejected. */
+    #heldWords({ edits }: RejectedEdit): WaitingWork | undefined {
+        const [, hold] = [...displaysOf(this.container).editors].find(([text]) => edits.every((edit) => isEditOf(edit, text))) ?? [];
+        return hold?.();
+    }
+
+    #factsOf(rejected: RejectedEdit, row: AddedRow | undefined): Facts {
         const { pending, invalidRow } = this.page;
         const fields = new Set([...pending.all("field").map(({ field }) => field), ...this.fields]);
         const candidates = Array.from(fields, (field) => this.#candidateOf(field, rejected));
@@ -78,7 +88,6 @@ export class Decisions {
         const isClicked = ({ operation }: UnsentEdit) =>
             pending.all("button").some(({ name, value }) => mentions(operation, name.split(".").at(-1)) && mentions(operation, value));
         const problem = problemOf(rejected);
-        const row = pending.all("row").find((each) => each.isRejectedBy(rejected));
         return {
             // Only the merge of a draft sends its edits again.
             problem: problem.code === INVALID_ROW && !isDraft(this.container) ? invalidRow.reject(rejected, problem) : problem,
@@ -124,10 +133,11 @@ export class Decisions {
             case "forgetEarlier":
                 return page.pending.editOf(action.field).forgetCorrected(rejected);
             case "addAgain":
-                page.pending.set(action.row.form.source.value, undefined);
-                return action.row.list.addAgain(action.row);
+                return void action.row.list.addAgain(action.row);
+            case "wait":
+                page.invalidRow.wait(action.work, problem, page.anyScope);
+                return markShown(container, rejected, { withWork: true, settled: () => !page.invalidRow.waiting.includes(action.work) });
             case "refill":
-                page.pending.set(action.row.form.source.value, undefined);
                 return action.row.list.newRow!.refill(action.row.entered!, rejected, problem);
             case "endSave":
                 return action.group.takeBack();

@@ -5,7 +5,7 @@ import { randomId } from "../internal/hash.js";
 import { isMultiTenant, storagePrefixOf, tenantOf, workHooksOf } from "../internal/hooks.js";
 import { isObject } from "../internal/json.js";
 import type { Cause } from "../stores/typed.js";
-import { CLEARED } from "../stores/work.js";
+import { CLEARED, pageChanged } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 
 /* A page that has just ended may still have its lock. */
@@ -62,6 +62,8 @@ export class KeptValues {
     /* Whether a logout has cleared the storage, or another container has taken the record. */
     #ended = false;
     #release: (() => void) | undefined;
+    /* The number of records whose locks it waits for. */
+    #awaited = 0;
 
     /** @param folder continues the keys of records that are not those of forms, and ends with a slash */
     constructor(private readonly container: Container, private readonly folder = "") {
@@ -75,9 +77,10 @@ export class KeptValues {
         }
     }
 
-    /* Returns the id of the user once the container has connected, and also after it has closed. */
+    /* Returns the id of the user once the container has had a token, and also after it has closed. */
     #user(): string | undefined {
-        return (this.#userId ??= this.container.disposed ? undefined : this.container.audience.myself()?.id);
+        const { container } = this;
+        return (this.#userId ??= container.disposed ? undefined : ifString(container.user["id"]) ?? container.audience.myself()?.id);
     }
 
     /** Whether an earlier container may have another user or tenant. If it has the same one after all, `take` finds its values. */
@@ -144,6 +147,11 @@ export class KeptValues {
         }
     }
 
+    /** Whether `take` may still pass on values. The listeners of the page learn when that ends. */
+    get isTaking(): boolean {
+        return this.#awaited > 0;
+    }
+
     /**
      * Removes the user's records that no page shows, also those in subfolders of a folder, and passes on their values. Returns false
      * while the user is not known.
@@ -173,8 +181,12 @@ export class KeptValues {
                     const giveUp = () => patience.abort();
                     // In a busy page, the timer would overtake a lock that was granted long ago. The query comes after that.
                     setTimeout(() => locks.query().then(giveUp, giveUp), LOCK_WAIT_MILLIS);
+                    this.#awaited++;
                     // A browser can also refuse to use locks.
-                    locks.request(key, { signal: patience.signal }, take).catch(() => patience.signal.aborted || take());
+                    void locks.request(key, { signal: patience.signal }, take).catch(() => patience.signal.aborted || take()).finally(() => {
+                        this.#awaited--;
+                        pageChanged();
+                    });
                 } else {
                     take();
                 }

@@ -94,14 +94,14 @@ export class Note {
     #translate: (() => void) | undefined;
 
     /**
-     * @param find returns the page's own element
      * @param insert puts a new element into the page
+     * @param find returns the page's own element
      */
     constructor(
         private readonly kind: "error" | "editor",
         private readonly controls: readonly Element[],
-        private readonly find: () => Element | undefined,
         private readonly insert: (element: Element) => void,
+        private readonly find?: () => Element | undefined,
     ) {}
 
     /** Shows a problem or none, and again when translations arrive. */
@@ -116,7 +116,7 @@ export class Note {
     set(text: string): void {
         wording.waiting.delete(this.#translate!);
         if (text !== "" && !this.#element) {
-            const own = this.find();
+            const own = this.find?.();
             this.#created = !own;
             this.#element = own ?? markAdded(Object.assign(document.createElement("span"), { className: `thalweg-${this.kind}` }));
             this.#element.id ||= `thalweg-${randomId()}`;

@@ -14,7 +14,7 @@ import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "./m
 import type { Answer, Problem } from "./options.js";
 import { keptOf } from "./origin.js";
 import { afterPress } from "./press.js";
-import { INVALID_ROW, REQUIRED, withoutEnter } from "./problems.js";
+import { REQUIRED, withoutEnter } from "./problems.js";
 import { answersTo, doubtOf } from "./questions.js";
 import { endsWithName } from "./rejections.js";
 import { asRendered, noteDefault, reset } from "./rendered.js";
@@ -56,8 +56,6 @@ export class NewRow {
     readonly #confirmed = new Map<Control, string>();
     #stopWaiting: Unsubscribe | undefined;
     #isFilled = false;
-    /* Whether it has a row that is added when an invalid one has been corrected. The user's next input ends that. */
-    #waits = false;
 
     /** @param submit is called for the Enter key */
     constructor(private readonly form: Form, private readonly list: string, readonly element: HTMLElement, private readonly submit: () => void) {
@@ -65,8 +63,7 @@ export class NewRow {
             element.addEventListener(type, () => this.#track(), this.#closed);
         }
         element.addEventListener("input", ({ target }) => {
-            this.#inputs.forEach((input) => (this.#waits || input.controls.includes(target as Control)) && this.#showProblem(input));
-            this.#waits = false;
+            this.#inputs.forEach((input) => input.controls.includes(target as Control) && this.#showProblem(input));
         }, this.#closed);
         element.addEventListener("keydown", (event) => {
             if (event.key === "Enter" && !event.isComposing && !event.defaultPrevented && (event.target as Element).localName === "input") {
@@ -108,11 +105,15 @@ export class NewRow {
             }
             const own = () => [...element.querySelectorAll<HTMLElement>("[data-error-for]")].find(({ dataset }) => dataset.errorFor === name);
             const error = before.find((each) => each.controls[0] === controls[0])?.error
-                ?? new Note("error", controls, own, (note) => insertAfter(controls.at(-1)!, note));
+                ?? new Note("error", controls, (note) => insertAfter(controls.at(-1)!, note), own);
             return { name, controls, slot, error };
         });
         before.forEach((input) => this.#inputs.some(({ error }) => error === input.error) || this.#showProblem(input));
         this.#track();
+    }
+
+    get firstControl(): Control | undefined {
+        return this.#inputs[0]?.controls[0];
     }
 
     setEnabled(enabled: boolean): void {
@@ -152,7 +153,7 @@ export class NewRow {
         this.#setError(input, problem);
         error.offer(answers);
         this.#asked.set(controls[0], problem && answers[0] && { problem, answer: answers[0] });
-        controls.forEach((control) => setAttribute(control, "aria-invalid", problem && problem.code !== INVALID_ROW ? "true" : ""));
+        controls.forEach((control) => setAttribute(control, "aria-invalid", problem ? "true" : ""));
     }
 
     #ask(input: Input, control: Control, doubt: Doubt): void {
@@ -215,11 +216,8 @@ export class NewRow {
             const others = this.#others().filter((each) => !/file|output/.test(each.type) && isChanged([each]));
             row.entered = { texts: new Map(entered.map(({ name, text }) => [name, text])), others: new Map(others.map((each) => [each, textIn([each])])) };
         }
-        const isPressed = !this.#waits;
         this.discard();
-        if (isPressed) {
-            this.#inputs[0]?.controls[0]!.focus();
-        }
+        this.firstControl?.focus();
     }
 
     /** Returns the texts of an added row after it was edited. */
@@ -239,23 +237,14 @@ export class NewRow {
             showText(controls, texts.get(name) ?? textIn(controls));
             announceUpdate(controls[0]!);
         }
-        this.#waits = problem.code === INVALID_ROW;
         this.#showProblem(this.#inputs.find(({ name }) => endsWithName(rejected.field, name)) ?? this.#inputs[0]!, problem);
         this.#track();
         markShown(this.form.container, rejected, { withWork: true, settled: () => this.#entered().length === 0 });
     }
 
-    /** Adds the row if it has waited for the correction of an invalid one. */
-    retry(): void {
-        if (this.#waits) {
-            this.submit();
-        }
-    }
-
     /** Gives the controls the values of their HTML. */
     discard(): void {
         this.#confirmed.clear();
-        this.#waits = false;
         this.#others().forEach(reset);
         for (const input of this.#inputs) {
             input.controls.forEach(reset);

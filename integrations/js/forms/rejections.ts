@@ -1,6 +1,6 @@
 // Decides where a page shows a rejected edit, and which controls get their values back. It uses neither the page nor the document.
 
-import type { Outcome } from "../stores/shown.js";
+import type { Outcome, WaitingWork } from "../stores/shown.js";
 import type { UnsentEdit } from "../thalweg.js";
 import type { AddedRow } from "./added-row.js";
 import type { Field } from "./field.js";
@@ -43,6 +43,8 @@ export interface Facts {
     readonly entered: readonly UnsentEdit[];
     /** The row whose addition is rejected, if the page can add it again or give it back to its controls. */
     readonly row?: AddedRow | undefined;
+    /** The rejected work, if it is in no field and waits for an invalid row. */
+    readonly waiting?: WaitingWork | undefined;
     /** The groups whose Save was taken back. */
     readonly saves: readonly { readonly group: Group; readonly left: boolean }[];
     readonly candidates: readonly Candidate[];
@@ -54,6 +56,7 @@ export type Action =
     /** The field forgets its latest edit, or the earlier value. */
     | { readonly type: "forget" | "forgetEarlier"; readonly field: Field }
     | { readonly type: "addAgain" | "refill"; readonly row: AddedRow }
+    | { readonly type: "wait"; readonly work: WaitingWork }
     | { readonly type: "endSave" | "explain"; readonly group: Group }
     /** The status need not show the reason, nor the work if the controls of these fields have all of it. */
     | { readonly type: "hide"; readonly withWork: boolean; readonly fields: readonly Field[] }
@@ -77,9 +80,12 @@ function blamedBy({ problem, path, candidates }: Facts, takenBack: readonly Cand
 
 /** Returns what has become of a rejection, and what the page has to do, in that order. */
 export function route(facts: Facts): { readonly outcome: Outcome; readonly actions: readonly Action[] } {
-    const { problem, row, candidates, saves } = facts;
+    const { problem, row, waiting, candidates, saves } = facts;
     const reverted = candidates.filter((each) => each.reverted);
     const isCovered = (by: readonly Candidate[]) => facts.entered.every((edit) => by.some(({ edits }) => edits?.includes(edit)));
+    if (waiting) {
+        return { outcome: "shown", actions: [{ type: "wait", work: waiting }] };
+    }
     if (row && reverted.length === 0) {
         return row.isCorrected
             ? { outcome: "corrected", actions: [{ type: "addAgain", row }, { type: "hide", withWork: true, fields: [] }] }

@@ -17,7 +17,7 @@ export class UnsharedControls {
             }
         }
         for (const control of controls.filter((each) => !this.#notes.has(each))) {
-            const note = new Note("error", [control], () => undefined, (element) => insertAfter(control, element));
+            const note = new Note("error", [control], (element) => insertAfter(control, element));
             this.#notes.set(control, note);
             note.show(UNSHARED, this.form);
             setEnabled(control, false);

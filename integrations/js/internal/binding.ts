@@ -153,6 +153,7 @@ export class TextBinding {
     #striking = false;
     /* Whether they wait for the end of a command. */
     #hiding = false;
+    #paused = false;
     #endDrag: (() => void) | undefined;
     /* Whether the editor had the focus when it became read-only, and the user has not clicked since. */
     #interrupted = false;
@@ -253,13 +254,13 @@ export class TextBinding {
     }
 
     #changed(edits: readonly Edit[], mayWait: boolean): void {
-        this.#batching ||= mayWait && !this.composing && !this.delaying;
+        this.#batching ||= mayWait && !this.composing && !this.delaying && !this.#paused;
         const draft = this.#composition.hasDraft ? this.editor.draftRange?.() : undefined;
         if (this.#batching && mayWait) {
             if (!this.#batches.add(this.#delayed, edits)) {
                 this.showBatch();
             }
-        } else if (this.#batching || this.delaying || draft && touches(edits, ...draft)) {
+        } else if (this.#batching || this.delaying || this.#paused || draft && touches(edits, ...draft)) {
             this.#delayed.push(edits);
             this.showBatch();
         } else {
@@ -273,6 +274,16 @@ export class TextBinding {
             this.editor.changed([edits]);
         }
         this.#striking = false;
+    }
+
+    /** Whether all changes of the text are delayed, because the editor has edits that it has not written yet. Setting it shows the earlier ones. */
+    get paused(): boolean {
+        return this.#paused;
+    }
+
+    set paused(paused: boolean) {
+        this.#paused = paused;
+        this.#showDelayed();
     }
 
     #selection(): TextSelection | undefined {

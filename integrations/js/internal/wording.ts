@@ -43,6 +43,7 @@ export const TEXTS = {
     formBecauseOf: (label: string) => `This was not saved because of the field “${label}”.`,
     formSaveWaiting: "Your changes are not saved yet. They will be saved as soon as possible, even if you cancel now.",
     formRemoveForGood: "Remove this entry for good? Data that this form does not show is deleted with it.",
+    formRounded: (typed: string, saved: string) => `${typed} was saved as ${saved}.`,
     formUnshared: "This cannot be entered here, because other users would see it.",
 };
 

@@ -104,6 +104,11 @@ export class Connection {
         return !this.outdated && this.view.state.doc === this.mirror.doc;
     }
 
+    /* Whether the editor and the mirror must be made equal. */
+    #differs(): boolean {
+        return !this.#isCurrent() && !this.outdated && !this.binding.paused;
+    }
+
     /** Whether the editor and the mirror show the present text, so that positions can be converted. */
     get hasText(): boolean {
         return this.#isCurrent() && this.#mirrorsText();
@@ -128,6 +133,9 @@ export class Connection {
 
     /** Undoes a step, or with `again` redoes one. Returns whether that had an effect. */
     revert(again: boolean): boolean {
+        if (this.binding.paused) {
+            return false;
+        }
         // Otherwise the changes of others would count as a part of the step.
         this.binding.showBatch();
         this.#caretBlock = this.view.state.selection.$head.parent;
@@ -162,13 +170,40 @@ export class Connection {
         return applied;
     }
 
+    /** Shows an earlier state of the editor again. Until `release`, nothing is written, and the changes of the text wait. */
+    hold({ doc, selection }: EditorState): void {
+        this.binding.paused = true;
+        const { tr } = this.view.state;
+        replaceChildren(tr, 0, tr.doc.content.size, doc.content);
+        this.#dispatch(tr.setSelection(Selection.fromJSON(tr.doc, selection.toJSON())));
+    }
+
+    /** Writes what the editor has beyond the text, or drops that. */
+    release(writes: boolean): void {
+        const { doc } = this.view.state;
+        const difference = new Transform(this.mirror.doc);
+        try {
+            if (writes) {
+                replaceChildren(difference, 0, difference.doc.content.size, doc.content);
+            }
+            if (difference.docChanged) {
+                // The step also covers the words between its changes, which must not be replaced.
+                this.#write(difference.steps, doc, true, false);
+            } else {
+                this.#dispatch(this.#catchUp());
+            }
+        } finally {
+            this.binding.paused = false;
+        }
+    }
+
     /** Shows the text in a new plugin view. The application cannot dispatch yet if that is part of a new editor view. */
     attach(): void {
         this.attached = true;
         if (this.view.state.schema !== this.mirror.vocabulary.schema) {
             this.mirror = this.#read();
         }
-        if (!this.#isCurrent() && !this.outdated) {
+        if (this.#differs()) {
             const tr = this.#catchUp();
             if (key.getState(this.view.state)?.base === undefined) {
                 tr.setSelection(Selection.atStart(tr.doc));
@@ -180,7 +215,7 @@ export class Connection {
     /** Writes what the user has changed. */
     update(previous: EditorState): void {
         const { state } = this.view;
-        if (!this.#isCurrent() && !this.outdated) {
+        if (this.#differs()) {
             const { base, steps, undoable } = key.getState(state)!;
             // The text is ahead of the mirror while earlier listeners are notified of a change.
             if (base === this.mirror.doc && this.binding.shownLength === this.mirror.length) {
@@ -199,7 +234,7 @@ export class Connection {
         }
     }
 
-    #write(steps: readonly Step[], doc: Node, undoable: boolean): void {
+    #write(steps: readonly Step[], doc: Node, undoable: boolean, mayBeTyped = true): void {
         const { mirror, binding } = this;
         const paste = this.#paste;
         this.#paste = undefined;
@@ -207,7 +242,7 @@ export class Connection {
             this.#cells.edited();
         }
         try {
-            const typed = steps.length === 1 && !paste?.source ? writeSimple(mirror, steps[0]!, doc) : undefined;
+            const typed = mayBeTyped && steps.length === 1 && !paste?.source ? writeSimple(mirror, steps[0]!, doc) : undefined;
             if (typed) {
                 binding.apply(typed, undoable);
                 return;

@@ -2,6 +2,7 @@
 
 import type { Problem } from "../forms/options.js";
 import type { RejectedEdit, UnsentEdit } from "../thalweg.js";
+import type { Kept } from "../forms/kept.js";
 import type { Unsubscribe } from "./store.js";
 
 /** How a control shows a rejected edit. */
@@ -43,8 +44,28 @@ export interface Mark {
  */
 export type Outcome = "shown" | "corrected" | "repeated";
 
-/** What a request that waits for the edits of a document needs from its forms. */
+/** Work that is in no field of a form, and that an invalid linked row keeps from being saved: a new row, or the words in an editor. */
+export interface WaitingWork {
+    /** The element at which the form says so. */
+    readonly control: Element;
+    /** What the user gets back if it cannot be saved. */
+    readonly value: Kept;
+    /** Whether the page shows the text of that value. */
+    readonly isShown?: boolean;
+    /** Writes or drops it, and returns whether it was written. */
+    end(writes: boolean): boolean;
+}
+
+/** What editors, the status and waiting requests need from the forms of a document. */
 export interface Forms {
+    readonly invalidRow: {
+        /** Call it when the value of some waiting work has changed. */
+        update(work: WaitingWork): void;
+        /** Ends the wait. With `return`, the user gets the value back. */
+        end(work: WaitingWork, how: "write" | "discard" | "return"): void;
+    };
+    /** Whether the device may have values of an earlier page that the forms have not taken over yet. */
+    readonly isRestoring: boolean;
     readonly outcomes: { on(listener: (outcome: Outcome) => void): Unsubscribe };
     /** Whether a form will repeat rejected values when the service has decided on the pending edits. */
     readonly willRepeat: boolean;
@@ -74,8 +95,10 @@ class Displays {
     /** Returns the controls of each binding of a field. Its name is its path without the indexes of rows, and empty for a text that is a part. */
     controlsOf: ((part: string, name: string) => readonly (readonly Element[])[]) | undefined;
     unsavedFields: (() => readonly UnsavedField[]) | undefined;
-    /** Returns whether a control cannot show its value, because another release of the application has stored it. */
-    hasOtherFormat: (() => boolean) | undefined;
+    /** The fields and records that cannot show a value, because another release of the application stores it. */
+    readonly otherFormats = new Set<object>();
+    /** By the ids of texts. Each makes an editor keep the words that a rejection has just taken back, if it can. */
+    readonly editors = new Map<string, () => WaitingWork | undefined>();
     forms: Forms | undefined;
     /** Oldest first. */
     readonly removedRows = new Set<RemovedRow>();

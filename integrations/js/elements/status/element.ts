@@ -200,13 +200,14 @@ export class StatusElement extends BaseElement implements StatusProperties {
         if (unsaved || !idle) {
             return ["saving", uploading ? texts.statusUploading : texts.statusSaving];
         }
-        if (main && (outdatedForms.has(main.work.link) || displaysOf(main.work.link).hasOtherFormat?.())) {
+        const displays = main && displaysOf(main.work.link);
+        if (main && outdatedForms.has(main.work.link) || displays?.otherFormats.size) {
             return ["closed", texts.statusReload];
         }
         if (failed) {
             return ["failed", texts.statusIncomplete];
         }
-        const checking = this.#documents.checking || others.some((each) => this.#documents.isUnchecked(each));
+        const checking = this.#documents.checking || displays?.forms?.isRestoring || others.some((each) => this.#documents.isUnchecked(each));
         return connectionState === "connected" && !checking ? ["saved", texts.statusSaved] : ["connecting", texts.statusConnecting];
     }
 }

@@ -185,7 +185,7 @@ class Problems {
     }
 
     #needsReload(): boolean {
-        return displaysOf(this.container).hasOtherFormat?.() === true || [...this.#known.values()].some((each) => reasonKeyOf(each) === "reasonFormChanged");
+        return displaysOf(this.container).otherFormats.size > 0 || [...this.#known.values()].some((each) => reasonKeyOf(each) === "reasonFormChanged");
     }
 
     #invalidRow(problem: Problem, texts: Messages): string {

@@ -4,15 +4,22 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TypeScriptSchema;
 import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
 import dev.thalweg.spring.RowLink;
+import jakarta.persistence.CascadeType;
 import jakarta.persistence.Entity;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
+import jakarta.persistence.JoinColumn;
+import jakarta.persistence.OneToMany;
 import jakarta.persistence.Table;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
@@ -47,6 +54,9 @@ class Releases {
         String name;
         Integer weight;
         String notes;
+        @OneToMany(cascade = CascadeType.ALL, orphanRemoval = true)
+        @JoinColumn(name = "item_id")
+        List<Part> parts = new ArrayList<>();
     }
 
     @Entity
@@ -58,12 +68,26 @@ class Releases {
         String sku;
         BigDecimal weight;
         String notes;
+        @OneToMany(cascade = CascadeType.ALL, orphanRemoval = true)
+        @JoinColumn(name = "item_id")
+        List<Part> parts = new ArrayList<>();
     }
+
+    @Entity
+    @Table(name = "part")
+    static class Part {
+        @Id
+        @GeneratedValue(strategy = GenerationType.IDENTITY)
+        Long id;
+        String code;
+    }
+
+    record PartRow(@Identifier String id, String code) {}
 
     interface First {
         record Added(String name) {}
 
-        record Changed(String name, Optional<Integer> weight) {}
+        record Changed(String name, Optional<Integer> weight, List<PartRow> parts) {}
 
         record Original(String name) {}
     }
@@ -71,7 +95,7 @@ class Releases {
     interface Second {
         record Added(String name, Optional<String> sku) {}
 
-        record Changed(String name, Optional<BigDecimal> weight) {}
+        record Changed(String name, Optional<BigDecimal> weight, List<PartRow> parts) {}
 
         record Renamed(String name) {}
     }
@@ -150,7 +174,8 @@ class Releases {
     @GetMapping(path = "/edit/{link:[a-z]+}/{id}", produces = MediaType.TEXT_HTML_VALUE)
     String page(@PathVariable String link, @PathVariable long id) {
         String further = switch (link) {
-            case "changed" -> "<label>Weight <input name=weight></label>";
+            case "changed" -> "<label>Weight <input name=weight></label>"
+                    + "<ul data-rows=parts><template><li><input name=code aria-label=Part></li></template></ul>";
             case "renamed" -> "";
             default -> isFirst ? "" : "<label>Number <input name=sku></label>";
         };

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -95,8 +96,10 @@ class RejectedValuesIT extends CompleteForms {
         assertThat(labelled("Payment")).hasAccessibleDescription(WAITS);
         enter(labelled("Budget"), "12");
         add("axe");
-        assertThat(labelled("New article")).hasAccessibleDescription(WAITS);
-        assertThat(errors()).hasCount(6);
+        assertThat(labelled("New article")).hasAccessibleDescription("axe: " + WAITS);
+        add("file");
+        assertThat(ada.getByText("file: " + WAITS)).isVisible();
+        assertThat(errors()).hasCount(7);
         assertThat(ada.locator("[aria-invalid]")).hasAttribute("aria-label", "City");
         assertThat(status()).hasText("Not saved yet");
     }
@@ -105,9 +108,52 @@ class RejectedValuesIT extends CompleteForms {
         awaitStored(
                 order -> List.of(order.accepted(), order.payment(), order.budget().map(String::valueOf),
                         articles(order)),
-                List.of(List.of(Payment.CARD), Payment.INVOICE, Optional.of("12"), List.of("saw", "axe")));
+                List.of(List.of(Payment.CARD), Payment.INVOICE, Optional.of("12"), List.of("saw", "axe", "file")));
         awaitSaved();
         assertEquals("ring\r\nfirst call Sam", notes(ada));
+        assertThat(errors()).hasCount(0);
+    }
+
+    @Test
+    void waitingRowsKeepTheirOrderAndLastValuesAndCanBeDiscarded() throws IOException {
+        storeCity(INVALID);
+        show(FORM);
+        setOnline(false);
+        List.of("axe", "file", "rasp").forEach(this::add);
+        enter(labelled("Article").last(), "plane");
+        labelled("Title").focus();
+        setOnline(true);
+        assertThat(errors()).hasText(new String[] {VIOLATION, "plane: " + WAITS, "file: " + WAITS, "axe: " + WAITS});
+
+        button("Discard my value").nth(1).click();
+        storeCity("Bonn");
+        awaitStored(RejectedValuesIT::articles, List.of("saw", "axe", "plane"));
+        awaitSaved();
+        assertThat(errors()).hasCount(0);
+    }
+
+    @Test
+    void aWaitingRowIsReturnedAfterAReload() throws IOException {
+        storeCity(INVALID);
+        show(FORM);
+        add("axe");
+        assertThat(ada.getByText("axe: " + WAITS)).isVisible();
+        ada.reload();
+        assertThat(status()).containsText("axe");
+    }
+
+    @Test
+    void aNumberThatTheBackendHasRoundedSaysSo() throws IOException {
+        show(FORM);
+        enter(labelled("Budget"), "12.3456");
+        awaitStored(Order::budget, Optional.of(new BigDecimal("12.3456")));
+        store(order -> order.set("budget", new BigDecimal("12.35")));
+        assertThat(labelled("Budget")).hasAccessibleDescription("12.3456 was saved as 12.35.");
+        assertThat(ada.locator("[aria-invalid], :invalid")).hasCount(0);
+        awaitSaved();
+
+        store(order -> order.set("budget", new BigDecimal("14")));
+        assertThat(labelled("Budget")).hasValue("14");
         assertThat(errors()).hasCount(0);
     }
 

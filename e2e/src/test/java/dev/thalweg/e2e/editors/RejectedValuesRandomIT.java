@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Locator;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.e2e.support.Seeds;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Ada enters values, ticks, words and rows, also before the form is bound and several in a row while she is offline. Some
- * are rejected, and in half of the seeds the row is invalid from the start. After each step with a connection, "Saved" is
+ * are rejected, and in half of the seeds the row is invalid from the start. After each step, "Saved" is
  * true, each reason is at its field, and each of her latest values is stored or shown.
  *
  * <p>{@code -Dthalweg.forms.first} and {@code -Dthalweg.forms.cases} choose the seeds.
@@ -30,8 +31,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RejectedValuesRandomIT extends CompleteForms {
     private static final int STEPS = 16;
     private static final String ERRORS = """
-            () => [...document.querySelectorAll("form [aria-describedby]")].map((control) =>
-                [control.ariaLabel, document.getElementById(control.getAttribute("aria-describedby")).textContent])""";
+            () => [...document.querySelectorAll("form [aria-describedby]")].flatMap((control) =>
+                control.getAttribute("aria-describedby").split(" ")
+                    .map((id) => [control.ariaLabel, document.getElementById(id).textContent]))""";
     private static final String SHOWN = """
             () => [...document.querySelectorAll("form :is(input:not([type=checkbox]), textarea)")]
                 .map(({ value }) => value).join(" ")""";
@@ -65,9 +67,7 @@ class RejectedValuesRandomIT extends CompleteForms {
         ada.evaluate("void bindForm(document.forms[0], { container, value: order })");
         for (int i = 0; i < STEPS; i++) {
             step();
-            if (online) {
-                check();
-            }
+            check();
         }
         setOnline(true);
         storeCity("Bonn");
@@ -149,6 +149,11 @@ class RejectedValuesRandomIT extends CompleteForms {
         return backend.read(parts -> parts.order().root().value());
     }
 
+    private String storedNotes() {
+        return backend.read(parts -> parts.objects().find(parts.order().root().value().notes(), SharedString.TYPE)
+                .orElseThrow().getText());
+    }
+
     private void check() {
         await(String.join("; ", steps)).atMost(Duration.ofSeconds(20)).pollInSameThread().pollDelay(Duration.ZERO)
                 .during(Duration.ofMillis(100)).pollInterval(Duration.ofMillis(50)).untilAsserted(this::assertTruth);
@@ -156,28 +161,33 @@ class RejectedValuesRandomIT extends CompleteForms {
 
     @SuppressWarnings("unchecked")
     private void assertTruth() {
-        assertThat(ada.evaluate("container.dirty || container.connectionState")).isEqualTo("connected");
+        if (online) {
+            assertThat(ada.evaluate("container.dirty || container.connectionState")).isEqualTo("connected");
+        }
         Order order = stored();
-        String saved = order + notes(ada);
+        String saved = order + storedNotes();
         String status = status().textContent();
         String shown = (String) ada.evaluate(SHOWN);
+        List<List<String>> errors = (List<List<String>>) ada.evaluate(ERRORS);
         boolean hasTick = order.accepted().contains(Payment.CARD);
         assertThat(entered.values()).as("%s beside %s and %s", status, shown, saved).allMatch(
-                value -> saved.contains(value) || !status.equals("Saved") && (shown + status).contains(value));
+                value -> saved.contains(value) || !status.equals("Saved") && (shown + status + errors).contains(value));
         assertThat(labelled("Card").isChecked()).as("the tick").isEqualTo(ticked);
         if (status.equals("Saved")) {
             assertThat(shown.replace("\u200B", "").split("\\s+")).allMatch(saved::contains);
+            assertThat(errors).allMatch(error -> error.getLast().equals(VIOLATION));
             assertThat(hasTick).as("the stored tick").isEqualTo(ticked);
         }
         boolean isInvalid = order.address().city().equals(INVALID);
-        for (List<String> error : (List<List<String>>) ada.evaluate(ERRORS)) {
+        for (List<String> error : errors) {
             String label = error.getFirst();
             assertThat(switch (error.getLast()) {
                 case TOO_MUCH -> label.equals("Budget");
                 case IN_USE, "At most three lines" -> label.equals("New article");
                 case VIOLATION -> label.equals("City") && isInvalid;
                 case WAITS -> isInvalid;
-                case String other when other.contains("because of the field") -> true;
+                case String row when row.endsWith(WAITS) -> label.equals("New article") && isInvalid;
+                case "This was not saved because of the field “Budget”." -> errors.contains(List.of("Budget", TOO_MUCH));
                 case String other -> other.contains("was changed to") && List.of("Budget", "City").contains(label);
             }).as("%s is true", error).isTrue();
         }

@@ -191,6 +191,8 @@ class DocumentReleasesIT {
         reconnect(typing, offline);
         assertOutdated(typing);
         assertThat(status(typing)).containsText("81");
+        assertThat(control(typing, "Part")).hasValue("Seal");
+        assertThat(control(typing, "Part")).not().isEditable();
         assertOutdated(offline);
         assertThat(status(offline)).containsText("Weight93");
         application.awaitRow(offline, "2", "Valve||7.00");
@@ -206,13 +208,20 @@ class DocumentReleasesIT {
         reconnect(numbered);
         enter(numbered, "Name", "Waiting");
         reconnect(withField, decimal, typing, offline, renamed);
+        assertThat(control(withField, "Number")).hasValue("");
+        assertThat(status(withField)).containsText("Reload needed");
         enter(withField, "Name", "Tap");
         application.awaitRow(withField, "1", "Tap|A-1|");
+        assertThat(status(withField)).containsText("Reload needed");
+        reconnect(withoutField);
+        assertThat(control(withoutField, "Name")).hasValue("Tap");
+        assertThat(status(withoutField)).hasText("Saved");
         enter(withField, "Number", "A-2");
         assertThat(control(withField, "Number")).hasAttribute("aria-invalid", "true");
 
         assertOutdated(decimal);
         assertThat(control(offline, "Weight")).isEditable();
+        assertThat(control(offline, "Part")).isEditable();
         assertThat(offline.locator("[contenteditable=true]")).hasText("Quiet");
         assertThat(control(offline, "Weight")).hasValue("8");
         assertThat(status(offline)).containsText("Weight93");
