@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { INITIAL, isRounded, next, problemIn } from "./node_modules/thalweg/forms/entry.js";
-import { BLOCKED, CHANGED, formProblem, INCOMPLETE, INVALID, INVALID_VALUE, LATE_WRITE, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
+import { BLOCKED, CHANGED, INCOMPLETE, INVALID, INVALID_VALUE, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
+import { LATE_WRITE } from "./node_modules/thalweg/internal/rejections.js";
+import { formProblem } from "./node_modules/thalweg/internal/wording.js";
 
 const ENTRIES = {
     stored: { kind: "stored" },

@@ -1,6 +1,6 @@
 // Shows the unsent comments that an earlier page has left, although this release of the application has no comments.
 
-import { KeptValues, type Kept } from "../forms/kept.js";
+import { KeptValues, type Kept } from "../stores/kept.js";
 import { workOf } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 

@@ -3,9 +3,9 @@
 
 import type { EditorState } from "prosemirror-state";
 import type { EditorView } from "prosemirror-view";
-import { labelOf } from "../forms/origin.js";
+import { labelOf } from "../internal/origin.js";
 import { key, type Connection } from "../prosemirror/connection.js";
-import type { Kept } from "../forms/kept.js";
+import type { Kept } from "../stores/kept.js";
 import { displaysOf, type WaitingWork } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import type { Suggestions } from "../suggestions/index.js";

@@ -1,5 +1,5 @@
 import type { Problem } from "../forms/options.js";
-import { messageOf, textOf } from "../forms/problems.js";
+import { messageOf, textOf } from "../internal/wording.js";
 import { languageOf, messagesFor } from "./messages/index.js";
 import { plainReason } from "./reasons.js";
 

@@ -1,7 +1,7 @@
 // Custom elements for threads, history, status and connected users. Importing this module defines them.
 
-import { wording } from "../forms/problems.js";
 import { onColorsChanged } from "../internal/colors.js";
+import { wording } from "../internal/wording.js";
 import { updateAvatars } from "./avatar.js";
 import { BaseElement } from "./base.js";
 import { formText } from "./forms.js";

@@ -1,9 +1,9 @@
 // Replaces the reasons that the service and the client write for developers. Those of an application's rules are for users.
 
 import type { Problem } from "../forms/options.js";
-import { isTechnical } from "../forms/problems.js";
 import { hasGivenLanguage } from "../internal/language.js";
 import { identify } from "../internal/reasons.js";
+import { isTechnical } from "../internal/rejections.js";
 import type { Messages } from "./messages/index.js";
 import * as links from "./messages/links.js";
 import * as status from "./messages/status.js";

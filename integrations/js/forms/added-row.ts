@@ -1,9 +1,9 @@
 import { isObject } from "../internal/json.js";
+import type { Kept } from "../stores/kept.js";
 import type { WaitingWork } from "../stores/shown.js";
 import { watch } from "../stores/values.js";
 import type { RejectedEdit } from "../thalweg.js";
 import type { Form } from "./form.js";
-import type { Kept } from "./kept.js";
 import type { Entered } from "./new-row.js";
 import { isEditOf, mayStore, startsWith, touches, writesOf } from "./operations.js";
 import type { Rows } from "./rows.js";

@@ -1,7 +1,7 @@
 // Estimates whether the user has seen a change. Users type without looking, but they look when they click, press Escape or pause.
 
+import { capture } from "../internal/listen.js";
 import type { Unsubscribe } from "../stores/store.js";
-import { capture } from "./listen.js";
 
 const PAUSE_MILLIS = 5000;
 

@@ -1,7 +1,7 @@
 // Tells whether a key is taking the user through the values of a control, each of which the control reports as chosen.
 
+import { capture } from "../internal/listen.js";
 import type { Unsubscribe } from "../stores/store.js";
-import { capture } from "./listen.js";
 
 const RADIO = "[type=radio], [role=radio]";
 const BROWSABLE = `select, [role=combobox]:not(input), [type=number], [type=range], [role=slider], ${RADIO}`;

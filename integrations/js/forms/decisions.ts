@@ -1,5 +1,8 @@
 // Passes the service's decisions on the pending edits of a container to its fields, groups and new rows.
 
+import { originOf } from "../internal/origin.js";
+import { afterPress, isPressed } from "../internal/press.js";
+import { INVALID_ROW, LATE_WRITE } from "../internal/rejections.js";
 import { onFailedEdit } from "../stores/outdated.js";
 import { displaysOf, markShown, type Outcome, type WaitingWork } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
@@ -7,10 +10,8 @@ import type { Container, RejectedEdit, UnsentEdit } from "../thalweg.js";
 import type { AddedRow } from "./added-row.js";
 import type { Field } from "./field.js";
 import { isEditOf, mentions } from "./operations.js";
-import { originOf } from "./origin.js";
 import type { Page } from "./page.js";
-import { afterPress, isPressed } from "./press.js";
-import { INVALID_ROW, LATE_WRITE, problemOf } from "./problems.js";
+import { problemOf } from "./problems.js";
 import { endsWithName, route, type Action, type Candidate, type Facts } from "./rejections.js";
 import { isDraft } from "./unsaved.js";
 

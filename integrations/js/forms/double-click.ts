@@ -1,9 +1,9 @@
 // Lets a double click stay in its bound control. A message or a row that appears between the clicks would move another under the pointer.
 
 import { isActive } from "../internal/focus.js";
+import { capture } from "../internal/listen.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { isGuarded } from "./guards.js";
-import { capture } from "./listen.js";
 import { wordAround } from "./merge.js";
 import { isTyping } from "./values.js";
 

@@ -1,8 +1,8 @@
+import type { Kept } from "../stores/kept.js";
 import type { Cause } from "../stores/typed.js";
 import { actionCount, DIALOG } from "./dismissal.js";
 import { currentEvent } from "./focus.js";
 import type { Group } from "./group.js";
-import type { Kept } from "./kept.js";
 import type { Answer } from "./options.js";
 import { keptOf } from "./origin.js";
 import type { Scope } from "./scope.js";

@@ -1,6 +1,6 @@
 // Keeps the browser from putting outdated values into controls, which would then count as entered.
 
-import { isSecret } from "./secrets.js";
+import { isSecret } from "../internal/secrets.js";
 import { ControlUndo } from "./undo.js";
 import type { Control } from "./values.js";
 

@@ -1,6 +1,7 @@
 // A linked row can be invalid in its table, for example because it is older than a constraint. Its link then rejects each edit that does
 // not correct it. The page marks the invalid fields, keeps the other work, and writes that after a correction.
 
+import { violationsOf } from "../internal/rejections.js";
 import type { WaitingWork } from "../stores/shown.js";
 import type { Unsubscribe } from "../stores/store.js";
 import type { Container, RejectedEdit } from "../thalweg.js";
@@ -8,7 +9,7 @@ import type { Field } from "./field.js";
 import { insertAfter, Note } from "./marks.js";
 import type { Problem } from "./options.js";
 import type { Page } from "./page.js";
-import { OTHER_INVALID, violationsOf } from "./problems.js";
+import { OTHER_INVALID } from "./problems.js";
 import { answersTo } from "./questions.js";
 import type { Scope } from "./scope.js";
 

@@ -2,8 +2,8 @@
 // page's scripts and styles, so labels get their controls here.
 
 import { randomId } from "../internal/hash.js";
+import { wordsIn } from "../internal/origin.js";
 import type { Form } from "./form.js";
-import { wordsIn } from "./origin.js";
 
 /* A click on one of these inside a label does not activate its control. */
 const INTERACTIVE = "a[href], button, details, input, select, textarea";

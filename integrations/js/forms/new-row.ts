@@ -2,6 +2,8 @@
 
 import { isActive } from "../internal/focus.js";
 import { isObject } from "../internal/json.js";
+import { afterPress } from "../internal/press.js";
+import type { Kept } from "../stores/kept.js";
 import { markShown } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import type { RejectedEdit } from "../thalweg.js";
@@ -9,11 +11,9 @@ import type { AddedRow } from "./added-row.js";
 import { isBound } from "./controls.js";
 import type { Doubt } from "./entry.js";
 import type { Form } from "./form.js";
-import type { Kept } from "./kept.js";
 import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "./marks.js";
 import type { Answer, Problem } from "./options.js";
 import { keptOf } from "./origin.js";
-import { afterPress } from "./press.js";
 import { REQUIRED, withoutEnter } from "./problems.js";
 import { answersTo, doubtOf } from "./questions.js";
 import { endsWithName } from "./rejections.js";

@@ -1,12 +1,13 @@
 // Decides where a page shows a rejected edit, and which controls get their values back. It uses neither the page nor the document.
 
+import { INVALID_ROW, LATE_WRITE } from "../internal/rejections.js";
+import { formProblem } from "../internal/wording.js";
 import type { Outcome, WaitingWork } from "../stores/shown.js";
 import type { UnsentEdit } from "../thalweg.js";
 import type { AddedRow } from "./added-row.js";
 import type { Field } from "./field.js";
 import type { Group } from "./group.js";
 import type { Problem } from "./options.js";
-import { formProblem, INVALID_ROW, LATE_WRITE } from "./problems.js";
 
 /** A bound field, with what a rejection has to do with it. */
 export interface Candidate {

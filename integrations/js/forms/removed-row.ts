@@ -3,14 +3,14 @@
 import { button, createDialog } from "../internal/dialogs.js";
 import { activeElement, isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
+import { capture } from "../internal/listen.js";
+import { afterPress } from "../internal/press.js";
+import type { Kept } from "../stores/kept.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { typedValuesOf } from "../stores/typed.js";
 import { DIALOG } from "./dismissal.js";
 import type { Field } from "./field.js";
 import { isUserEvent } from "./focus.js";
-import type { Kept } from "./kept.js";
-import { capture } from "./listen.js";
-import { afterPress } from "./press.js";
 import { DISMISS, ROW_REMOVED } from "./problems.js";
 import type { Scope } from "./scope.js";
 import { selectedIn } from "./selection.js";

@@ -1,8 +1,9 @@
 import { partOf } from "../internal/owners.js";
+import { wording } from "../internal/wording.js";
 import type { Container } from "../thalweg.js";
 import type { FormOptions, Problem } from "./options.js";
 import { pageOf, type Page } from "./page.js";
-import { BLOCKED, FAILED, INCOMPLETE, wording } from "./problems.js";
+import { BLOCKED, FAILED, INCOMPLETE } from "./problems.js";
 import { IncompleteObject, type Source } from "./sources.js";
 
 export const invalidArgument = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });

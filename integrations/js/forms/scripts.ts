@@ -1,10 +1,10 @@
 // Finds the values that scripts put into the controls of forms. An assignment causes no event, so the controls are read at
 // intervals and before the user's actions. The time of a change tells whether it is a value, or only the work of a mask or a formula.
 
+import { capture } from "../internal/listen.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import type { ControlField } from "./controls.js";
 import type { Field } from "./field.js";
-import { capture } from "./listen.js";
 
 const INTERVAL_MILLIS = 400;
 /* How long a script may take to react to a new text, or to the user leaving a control. */

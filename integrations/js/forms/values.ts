@@ -1,8 +1,9 @@
 // Converts between what controls show and what is stored.
 
 import { booleanOf, normalDecimal, withoutExponent } from "../internal/spellings.js";
+import { formProblem } from "../internal/wording.js";
 import type { Format, Problem } from "./options.js";
-import { FAILED, formProblem, INVALID, REQUIRED } from "./problems.js";
+import { FAILED, INVALID, REQUIRED } from "./problems.js";
 import type { Entered, Slot } from "./sources.js";
 
 export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement | HTMLOutputElement;

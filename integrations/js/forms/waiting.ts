@@ -1,12 +1,12 @@
 // Binds an element for a framework whose options are missing while a document opens.
 
+import { isPassword } from "../internal/secrets.js";
 import { wantedDocuments } from "../stores/cache.js";
 import { page, watchPage } from "../stores/work.js";
 import { isBound, wasBound } from "./controls.js";
 import type { FormBinding } from "./index.js";
 import { setEnabled } from "./marks.js";
 import { reset } from "./rendered.js";
-import { isPassword } from "./secrets.js";
 import type { Control } from "./values.js";
 import { announceUpdate, changeValues } from "./widgets.js";
 

@@ -3,8 +3,8 @@
 // A widget that hides its input, as flatpickr does on phones and with altInput, is created after the binding, because hiding makes an
 // early change look like the rendered value. After a reload, flatpickr may show an unfinished text as another date, marked as not saved.
 
+import { capture } from "../internal/listen.js";
 import { all, type Unsubscribe } from "../stores/store.js";
-import { capture } from "./listen.js";
 import type { Control } from "./values.js";
 
 /* Some widgets delay their event by up to 300 ms. */

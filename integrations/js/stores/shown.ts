@@ -2,7 +2,7 @@
 
 import type { Problem } from "../forms/options.js";
 import type { RejectedEdit, UnsentEdit } from "../thalweg.js";
-import type { Kept } from "../forms/kept.js";
+import type { Kept } from "./kept.js";
 import type { Unsubscribe } from "./store.js";
 
 /** How a control shows a rejected edit. */

@@ -1,6 +1,6 @@
 // Finds the controls that a page has for a field, a list or a text.
 
-import { labelOf, originOf } from "../../forms/origin.js";
+import { labelOf, originOf } from "../../internal/origin.js";
 import { displaysOf } from "../../stores/shown.js";
 import type { Container } from "../../thalweg.js";
 import { memberOf } from "../values.js";

@@ -1,6 +1,6 @@
 // Names the fields and values of changes as the user knows them from the page.
 
-import { labelOf, originOf } from "../../forms/origin.js";
+import { labelOf, originOf } from "../../internal/origin.js";
 import type { Container, StoredChange } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { bodyOf, inWords, isUuid, memberOf, titleOf } from "../values.js";

@@ -1,7 +1,7 @@
 // What thalweg-history says about its requests.
 
-import { isTechnical } from "../../forms/problems.js";
 import { identify } from "../../internal/reasons.js";
+import { isTechnical } from "../../internal/rejections.js";
 import type { RestorePreview, RestoreResult, ThalwegError } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { bareReason, isAboutComments, linkReason, reasonKeyOf } from "../reasons.js";

@@ -1,6 +1,6 @@
 import { INTERNAL } from "../../comments/shared.js";
-import { afterPress, isPressed, watchPresses } from "../../forms/press.js";
 import { isOversized } from "../../internal/oversized.js";
+import { afterPress, isPressed, watchPresses } from "../../internal/press.js";
 import { isTemporary } from "../../stores/cache.js";
 import { outdatedForms } from "../../stores/outdated.js";
 import { displaysOf } from "../../stores/shown.js";

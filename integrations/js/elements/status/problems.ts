@@ -1,9 +1,9 @@
 // Decides which notices a user gets about a document.
 
-import { hasStore } from "../../forms/kept.js";
 import type { Problem } from "../../forms/options.js";
-import { originOf } from "../../forms/origin.js";
-import { INVALID_ROW, LATE_WRITE, violationsOf } from "../../forms/problems.js";
+import { originOf } from "../../internal/origin.js";
+import { INVALID_ROW, LATE_WRITE, violationsOf } from "../../internal/rejections.js";
+import { hasStore } from "../../stores/kept.js";
 import { outdatedForms } from "../../stores/outdated.js";
 import { displaysOf, type Shown } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";

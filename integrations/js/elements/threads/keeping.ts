@@ -5,7 +5,7 @@ import type { Comments, ThreadTarget } from "../../comments/index.js";
 import { mentionsOf } from "../../comments/mentions.js";
 import { internalsOf } from "../../comments/shared.js";
 import { surroundingsOf } from "../../comments/surroundings.js";
-import { hasStore, KeptValues, type Kept } from "../../forms/kept.js";
+import { hasStore, KeptValues, type Kept } from "../../stores/kept.js";
 import { workOf } from "../../stores/work.js";
 import type { Draft } from "./drafts.js";
 import { containerOf, findWords, holdTarget, type Subject } from "./subjects.js";

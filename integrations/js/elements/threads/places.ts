@@ -2,8 +2,8 @@
 
 import type { Comments, TextRange } from "../../comments/index.js";
 import { anchorsOf, internalsOf, isWithdrawn } from "../../comments/shared.js";
-import { originOf } from "../../forms/origin.js";
 import { editedBy, editorAdapters, formRoots, type EditorAdapter } from "../../internal/adapters.js";
+import { originOf } from "../../internal/origin.js";
 import { suggesters } from "../../internal/suggested.js";
 import { same } from "../../stores/store.js";
 import type { Suggestions } from "../../suggestions/index.js";

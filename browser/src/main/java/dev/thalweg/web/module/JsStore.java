@@ -205,7 +205,7 @@ final class JsStore {
     @JSBody(params = {"container", "prefix"}, script = "container[Symbol.for('thalweg.typed')] = prefix;")
     private static native void tellForms(Object container, String prefix);
 
-    /* For forms/kept.ts and stores/quota.ts. */
+    /* For stores/kept.ts and stores/quota.ts. */
     @JSBody(params = {"container", "tenant", "refusals", "discard"}, script = """
             container[Symbol.for('thalweg.tenant')] = tenant;
             container[Symbol.for('thalweg.uploadRefusals')] = refusals;

@@ -4,9 +4,9 @@
 import { randomId } from "../internal/hash.js";
 import { isMultiTenant, storagePrefixOf, tenantOf, workHooksOf } from "../internal/hooks.js";
 import { isObject } from "../internal/json.js";
-import type { Cause } from "../stores/typed.js";
-import { CLEARED, pageChanged } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
+import type { Cause } from "./typed.js";
+import { CLEARED, pageChanged } from "./work.js";
 
 /* A page that has just ended may still have its lock. */
 const LOCK_WAIT_MILLIS = 2000;
