@@ -120,7 +120,13 @@ export class InvalidRow {
         }
         waiting.forEach((field) => values.includes(field) || field.finish());
         page.groups.all.forEach((group) => group.retry());
-        this.waiting.forEach((work) => this.end(work, "write"));
         this.#hasRetried = true;
+        // The edits of one turn are one batch, so a rejected row would take the others back.
+        for (const work of this.waiting) {
+            setTimeout(() => {
+                this.end(work, "write");
+                this.#hasRetried = true;
+            });
+        }
     }
 }

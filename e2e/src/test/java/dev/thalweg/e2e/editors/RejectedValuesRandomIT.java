@@ -187,7 +187,8 @@ class RejectedValuesRandomIT extends CompleteForms {
                 case VIOLATION -> label.equals("City") && isInvalid;
                 case WAITS -> isInvalid;
                 case String row when row.endsWith(WAITS) -> label.equals("New article") && isInvalid;
-                case "This was not saved because of the field “Budget”." -> errors.contains(List.of("Budget", TOO_MUCH));
+                case "This was not saved because of the field “Budget”." ->
+                        errors.contains(List.of("Budget", TOO_MUCH));
                 case String other -> other.contains("was changed to") && List.of("Budget", "City").contains(label);
             }).as("%s is true", error).isTrue();
         }

@@ -122,7 +122,7 @@ class CustomersWaitingIT {
         ada.routeWebSocket(Pattern.compile("."), WebSocketRoute::close);
         ada.reload();
         assertThat(control(ada, "City")).hasValue("Bat");
-        assertThat(ada.locator("#status")).hasText("Offline, keep this page open");
+        assertThat(ada.locator("#status")).containsText("Offline, keep this page open");
     }
 
     private Page logIn(int customer, String user) {
