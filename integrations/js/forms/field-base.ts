@@ -1,7 +1,6 @@
 import type { Kept } from "../stores/kept.js";
 import type { Cause } from "../stores/typed.js";
 import { actionCount, DIALOG } from "./dismissal.js";
-import { currentEvent } from "./focus.js";
 import type { Group } from "./group.js";
 import type { Answer } from "./options.js";
 import { keptOf } from "./origin.js";
@@ -13,17 +12,11 @@ import type { Control, Parsed } from "./values.js";
 export abstract class FieldBase {
     /** The control in which the user was last. */
     element: HTMLElement | undefined;
-    /** The element that a component has passed to `controlRef`. */
-    anchor: Element | undefined;
     /** The count of the user's actions when the binding began. */
     readonly boundAt = actionCount();
     /** The text of the controls when they last showed the stored value. */
     protected shown: string | undefined;
-    /** Whether it has taken over a value from an earlier binding. */
-    protected isResumed = false;
     #group: Group | undefined;
-    /* The group in which the user has made their latest choice, if no control is known. */
-    #groupOfChoice: Group | undefined;
     #dialog: Element | undefined;
 
     constructor(readonly scope: Scope, readonly name: string) {}
@@ -64,17 +57,15 @@ export abstract class FieldBase {
     }
 
     /** The element that tells where the user edits the field. */
-    get place(): Element | undefined {
-        return this.anchor ?? this.controls[0];
+    abstract get place(): Element | undefined;
+
+    protected findGroup(): Group | undefined {
+        return this.scope.page.groups.of(this.place);
     }
 
     /** The group whose button writes the value. A typed value stays in it without its control. */
     get group(): Group | undefined {
-        const { groups } = this.scope.page;
-        const control = this.place;
-        const found = control ? groups.of(control)
-            : this.#groupOfChoice ?? (this.isResumed && this.typed ? groups.ofNode(this.scope.source.value) : undefined);
-        return this.string === undefined ? found ?? (this.typed ? this.#group : undefined) : undefined;
+        return this.string === undefined ? this.findGroup() ?? (this.typed ? this.#group : undefined) : undefined;
     }
 
     /** Call it before each change of the state, which can make the value a typed one. Returns the group. */
@@ -91,11 +82,6 @@ export abstract class FieldBase {
         this.#dialog = this.group?.element.closest(DIALOG) ?? this.#dialog;
         // The page may be closing the dialog because its row or its document is gone.
         return source.removed() || container.connectionState === "closed" ? undefined : this.#dialog;
-    }
-
-    /** Call it during a choice. A component need not report its control, and may show its options elsewhere in the page. */
-    protected locate(): void {
-        this.#groupOfChoice = this.place ? undefined : this.scope.page.groups.ofEvent(currentEvent());
     }
 
     /** Returns the control that gets the focus which another binding of the field had. */

@@ -38,17 +38,6 @@ export class Groups {
         return undefined;
     }
 
-    /** Returns the group in which a user is making a choice. The options of a combobox can be anywhere in the page. */
-    ofEvent(event: Event | undefined): Group | undefined {
-        const target = this.#groups.size > 0 ? event?.target as Element | undefined : undefined;
-        return target?.nodeType === 1 ? this.of(target) ?? this.of(target.ownerDocument.querySelector("[role=combobox][aria-expanded=true]") ?? undefined) : undefined;
-    }
-
-    /** Returns a group that the user can see, and whose form edits a node. */
-    ofNode(node: unknown): Group | undefined {
-        return this.all.find((group) => group.form.source.value === node && !group.isHidden);
-    }
-
     /** Returns whether a group inside or around a form has changes that an action of this form must not overtake. That group says so. */
     objectTo(root: Element): boolean {
         return this.all.some((group) => (root.contains(group.element) || group.element.contains(root)) && group.objects());

@@ -6,9 +6,9 @@ import { sameJson } from "../internal/json.js";
 import type { Field } from "./field.js";
 import { wordsOf } from "./origin.js";
 import { snapshot, withValue, type Slot } from "./sources.js";
-import { parse, parseValue, show, type Control } from "./values.js";
+import { parse, show, type Control, type Parsed } from "./values.js";
 
-const UNUSABLE = ":disabled, [readonly], output";
+const isUsable = (control: Control) => !control.matches(":disabled, [readonly], output");
 
 /* The order of choices and the digits of a time depend on who has stored them. */
 const canonical = (value: unknown, { format }: Slot) =>
@@ -20,10 +20,12 @@ function fitsSchema(value: unknown, { type, elementType, format }: Pick<Slot, "t
 }
 
 /** Returns what the controls would store if they showed a value. Copies of them apply their choices and constraints. */
-function entered(value: unknown, controls: readonly Control[], slot: Slot) {
-    const copies = controls.map((control) => control.cloneNode(true) as Control);
+export function enteredIn(controls: readonly Control[], value: unknown, slot: Slot): Parsed | undefined {
+    const copies = controls.filter(isUsable).map((control) => control.cloneNode(true) as Control);
     copies.forEach((copy) => copy.querySelectorAll(":disabled").forEach((option) => option.remove()));
-    show(copies, withValue(slot, value));
+    if (copies.length > 0) {
+        show(copies, withValue(slot, value));
+    }
     const chosen = copies.find((copy) => copy.type !== "radio" || (copy as HTMLInputElement).checked);
     return chosen && parse(copies, chosen, slot);
 }
@@ -32,16 +34,17 @@ function entered(value: unknown, controls: readonly Control[], slot: Slot) {
  * Returns undefined if the field cannot take the value.
  *
  * @param controls those of a form, or none if a component shows the field
+ * @param enter returns what the user would store by entering a value
  */
-export function offerOf(field: Field, controls: readonly Control[], { from, to }: Proposal, changed: () => void): Offer | undefined {
+export function offerOf(field: Field, controls: readonly Control[], enter: (value: unknown, slot: Slot) => Parsed | undefined,
+    { from, to }: Proposal, changed: () => void): Offer | undefined {
     const slot = field.scope.source.slot(field.name);
     // An object could be a handle, or have values that no control shows.
     if (!slot || field.string !== undefined || [from, to].flat().some((each) => typeof each === "object" && each !== null)) {
         return undefined;
     }
-    const usable = controls.filter((control) => !control.matches(UNUSABLE));
-    const isAllowed = field.watchOnce(changed) && (usable.length > 0 || controls.length === 0);
-    const parsed = usable.length > 0 ? entered(to, usable, slot) : parseValue(to, undefined, slot);
+    const isAllowed = field.watchOnce(changed) && (controls.some(isUsable) || controls.length === 0);
+    const parsed = enter(to, slot);
     const result = fitsSchema(to, slot) && parsed && "value" in parsed && sameJson(canonical(parsed.value, slot), canonical(to, slot)) ? parsed : undefined;
     const isStale = !sameJson(snapshot(slot.get()) ?? null, from);
     const obstacle = isStale ? "stale" : !isAllowed ? "blocked" : result ? undefined : "invalid";

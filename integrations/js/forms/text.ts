@@ -1,9 +1,9 @@
 // Lets several users type in one input or textarea.
 
-import { TextBinding } from "../internal/binding.js";
 import { cleanText } from "../internal/blocks.js";
 import { transformPosition } from "../internal/edits.js";
 import { isActive } from "../internal/focus.js";
+import { TextBinding } from "../internal/text-binding.js";
 import type { Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
 import { changedWords, mergeWords } from "./merge.js";
@@ -61,15 +61,13 @@ export class TextControl {
         private readonly edit: (edit: () => void) => boolean,
         typedOn: () => void,
     ) {
-        this.#binding = new TextBinding({ text }, {
+        this.#binding = new TextBinding(text, {
             dom: control,
             changed: (changes) => this.#held || changeValues([control], () => changes.forEach((edits) => this.#show(edits))),
             selection: () => ({ anchor: control.selectionStart ?? 0, head: control.selectionEnd ?? 0 }),
             // Any change of the value ends a composition.
             draftRange: () => [0, Infinity],
             select: (position) => control.setSelectionRange(position, position),
-            cursorsChanged() {},
-            readOnlyChanged() {},
         });
         this.#load();
         const element: HTMLElement = control;

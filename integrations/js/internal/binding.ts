@@ -1,26 +1,22 @@
-// What the bindings of all editors share: options, read-only mode, undo, input methods, cursors and initial content.
+// What the bindings of all editors share: options, read-only mode, suggestions, cursors and initial content.
 
 import type { Container, Presence } from "../thalweg.js";
 import type { CollaborativeText, Edit, Session, TextDocument } from "../thalweg-local.js";
 import { selectionHiders } from "./adapters.js";
-import { Batches } from "./batches.js";
-import { NULL_PREFIX, type Span } from "./blocks.js";
+import { NULL_PREFIX } from "./blocks.js";
 import { Caret } from "./caret.js";
-import { Composition } from "./composition.js";
-import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextSelection, type User } from "./cursors.js";
-import { guardDrop } from "./drops.js";
-import { growthOf, touches, transformEdits, transformPosition } from "./edits.js";
+import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type User } from "./cursors.js";
+import { growthOf } from "./edits.js";
 import { isActive, refocus } from "./focus.js";
 import { hash } from "./hash.js";
 import { textClassOf } from "./hooks.js";
 import type { ContentOptions, Policy } from "./safe.js";
 import { hasSuggestionKeys, type Adopted, type Suggester } from "./suggested.js";
-import { UNDO_REFUSED, UndoSteps } from "./undo.js";
+import { collaborativeText, TextBinding, type BoundText, type Text, type TextChange } from "./text-binding.js";
+
+export { collaborativeText, type Text };
 
 const NAVIGATION = /^(?:Arrow|Page|Home$|End$)/;
-
-/** A `SharedString`, a local-first `TextDocument`, or what their method `collaborative` returns. */
-export type Text = CollaborativeText | { collaborative(): CollaborativeText };
 
 /** What an editor needs of a service document. */
 export interface EditedContainer {
@@ -75,40 +71,17 @@ export interface BindingOptions extends ContentOptions {
     readonly readOnly?: boolean | undefined;
 }
 
-/** What a {@link Binding} needs of an editor. All positions are those of the text. */
-export interface BoundEditor {
-    /** The element that receives the events of input methods. */
-    readonly dom: EventTarget;
+/** What a {@link Binding} needs of an editor. */
+export interface BoundEditor extends BoundText {
     /** Where to report suggestions, if the editor cannot show them. */
     readonly policy?: Policy | undefined;
-    /** Whether a drop within the editor moves the text as others have changed it during the drag. Otherwise it is cancelled then. */
-    readonly followsDrags?: boolean;
-    /** Shows in one update consecutive changes that did not come from {@link Binding.apply}: those of other users, the program, or undo. */
-    changed(changes: readonly (readonly Edit[])[]): void;
     /** Is called first for every change of the text, also for the editor's own. */
     follow?(edits: readonly Edit[]): void;
-    selection(): TextSelection | undefined;
-    /**
-     * Returns the range that must not change on the page while an input method has a draft there. Without this method, the
-     * editor itself must delay the changes.
-     */
-    draftRange?(): readonly [from: number, to: number];
-    /** Moves the caret to where undo or redo has changed the text. */
-    select(position: number): void;
     /** Shows {@link Binding.cursors} again. It is not called for edits, which move the cursors, too. */
     cursorsChanged(): void;
     readOnlyChanged(): void;
     /** Gives the editor the focus and its selection again. Only editors that lose the focus while they are read-only have it. */
     focus?(): void;
-}
-
-export function collaborativeText(text: Text): CollaborativeText {
-    const found = typeof text === "object" && text !== null && "collaborative" in text ? text.collaborative() : text;
-    if (typeof found?.holdRemote !== "function") {
-        throw Object.assign(new TypeError(`text must be a SharedString, a TextDocument or a CollaborativeText, was ${String(text)}`),
-            { code: "argument" });
-    }
-    return found;
 }
 
 /** Returns a function that tells whether an editor must refuse edits at present. */
@@ -124,99 +97,62 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
         || (suggester ? !suggester.writable() : part !== undefined && container?.canEdit?.(part) === false);
 }
 
-/**
- * Connects one editor to a text.
- *
- * While an input method composes a word, the edits of others wait, for at most five seconds at a time. If an edit arrives near the
- * unfinished word, the editor shows that edit and all later ones only when the word is complete. Other users see the unfinished word.
- *
- * If other users change a text while it is dragged, a drop outside its editor has no effect, and the user has to drag it again. For the
- * text of a bound input or textarea, no drop has an effect in that case.
- */
-export class TextBinding {
-    readonly text: CollaborativeText;
+/** Connects an editor to a text. Beyond a {@link TextBinding}, it has cursors, suggestions and the user's rights. */
+export class Binding extends TextBinding {
+    declare protected readonly editor: BoundEditor;
     readonly #isReadOnly: () => boolean;
-    readonly #steps: UndoSteps;
     readonly #cursors: Cursors | undefined;
     /* Only the cursors of a shared string follow the undo of another user. */
     readonly #caret: Caret | undefined;
-    readonly #batches: Batches;
-    readonly #composition: Composition;
-    readonly #ends: (() => void)[] = [];
     /* The origin of edits that cannot be undone. */
     readonly #unrecorded = {};
-    /* The changes that the text has and the editor lacks, because they would end a composition or are part of a batch. */
-    #delayed: (readonly Edit[])[] = [];
-    /* Whether they are a batch. */
-    #batching = false;
-    /* Whether they include struck text, which stays before what the user types at its place. */
-    #striking = false;
-    /* Whether they wait for the end of a command. */
+    /* Whether the delayed changes wait for the end of a command. */
     #hiding = false;
     #paused = false;
-    #endDrag: (() => void) | undefined;
     /* Whether the editor had the focus when it became read-only, and the user has not clicked since. */
     #interrupted = false;
     /* Whether the user has been in a thread since the editor had the focus. */
     #inThread = false;
 
-    constructor(options: BindingOptions, private readonly editor: BoundEditor, private readonly suggester?: Suggester, cursors?: typeof CURSORS) {
+    constructor(options: BindingOptions, editor: BoundEditor, private readonly suggester?: Suggester) {
         const { container, session, user } = options;
-        this.text = collaborativeText(options.text);
-        this.#isReadOnly = readOnlyCheck(options, suggester);
-        this.#steps = new UndoSteps(this.text, this, editor, suggester, () => {
-            this.#composition.reverted();
-            this.#showDelayed();
-        });
+        // It checks the options, so it comes before all listeners.
+        const isReadOnly = readOnlyCheck(options, suggester);
+        super(options.text, editor, suggester, container);
+        this.#isReadOnly = isReadOnly;
         // A session has one text.
         const key = (options.text as { handle?: { url: string } }).handle?.url ?? "";
-        const channel = container ? cursors?.presenceChannel(container) : session && cursors?.sessionChannel(session);
-        this.#cursors = cursors && channel && new cursors.Cursors(channel, this.text, key, user, () => this.#selection(), () => editor.cursorsChanged());
-        this.#caret = cursors && container && new cursors.Caret(this.text, () => this.#selection(), (position) => {
+        const channel = container ? presenceChannel(container) : session && sessionChannel(session);
+        this.#cursors = channel && new Cursors(channel, this.text, key, user, () => this.selection(), () => editor.cursorsChanged());
+        this.#caret = container && new Caret(this.text, () => this.selection(), (position) => {
             if (!this.composing && !this.delaying) {
                 editor.select(position);
             }
         });
-        this.#batches = new Batches(container, () => this.showBatch());
-        this.#composition = new Composition(this.text, (event, listener) => this.#listen(event, listener), () => this.#showDelayed());
-        this.#ends.push(this.text.on("changed", ({ edits, origin, local }) => {
-            editor.follow?.(edits);
-            this.#cursors?.edited(edits);
-            this.#steps.follow(edits, origin, local);
-            if (origin !== this && origin !== this.#unrecorded) {
-                // Only a shared string has a key. A local-first text needs no batches, because a merge is one change.
-                this.#changed(this.#checked(edits), !local && key !== "" && this.#batches.arrive());
-            }
-            if (local && origin !== undefined) {
-                this.#caret?.confirmed(edits);
-            } else {
-                this.#caret?.changed(edits);
-            }
-        }));
         if (suggester) {
-            const record = (step?: Adopted) => this.#steps.adopt(step);
+            const record = (step?: Adopted) => this.steps.adopt(step);
             suggester.editors.add(record);
-            this.#ends.push(() => suggester.editors.delete(record), () => (suggester.revertLatest = undefined));
+            this.ends.push(() => suggester.editors.delete(record), () => (suggester.revertLatest = undefined));
         }
         if (editor.focus) {
-            this.#listen("pointerdown", () => (this.#interrupted = false), (editor.dom as Element).ownerDocument);
+            this.listen("pointerdown", () => (this.#interrupted = false), (editor.dom as Element).ownerDocument);
         }
         const rights = container ?? session;
         if (rights) {
-            this.#ends.push(rights.onReadOnlyChanged(() => this.#followRights()));
+            this.ends.push(rights.onReadOnlyChanged(() => this.#followRights()));
         }
         if (container) {
             // A closed document refuses edits, although the user's rights have not changed.
-            this.#ends.push(container.on("closed", () => this.#followRights()));
+            this.ends.push(container.on("closed", () => this.#followRights()));
             // A new token can be limited to other parts, and a missing part can be added.
             for (const event of ["connected", "channelAttached"] as const) {
-                this.#ends.push(container.on(event, () => this.#followRights()));
+                this.ends.push(container.on(event, () => this.#followRights()));
             }
-            this.#ends.push(container.on("connectionStateChanged", () => this.#batches.reset()));
+            this.ends.push(container.on("connectionStateChanged", () => this.batches.reset()));
         }
-        this.#listen("focusout", () => this.#caret?.forget());
-        this.#listen("pointerdown", () => this.#caret?.confirmed());
-        this.#listen("keydown", (event) => NAVIGATION.test((event as KeyboardEvent).key) && this.#caret?.confirmed());
+        this.listen("focusout", () => this.#caret?.forget());
+        this.listen("pointerdown", () => this.#caret?.confirmed());
+        this.listen("keydown", (event) => NAVIGATION.test((event as KeyboardEvent).key) && this.#caret?.confirmed());
         const hide = (shown: readonly unknown[]) => {
             if (shown.includes(container) || shown.includes(options.text)) {
                 this.#inThread = true;
@@ -224,17 +160,32 @@ export class TextBinding {
             }
         };
         selectionHiders.add(hide);
-        this.#ends.push(() => selectionHiders.delete(hide));
-        this.#listen("focusin", () => {
+        this.ends.push(() => selectionHiders.delete(hide));
+        this.listen("focusin", () => {
             this.#inThread = false;
             this.selectionChanged();
         });
-        this.#listen("dragstart", (event) => (this.#endDrag = guardDrop(event, () => this.#selectedText(), editor.followsDrags ? editor.dom : undefined)));
     }
 
-    #selectedText(): string {
-        const { anchor = 0, head = 0 } = this.#selection() ?? {};
-        return (this.text.contents(Math.min(anchor, head), Math.max(anchor, head)) as Span[]).map(({ insert }) => insert).join("");
+    protected override follow(change: TextChange): void {
+        const { edits, origin, local } = change;
+        this.editor.follow?.(edits);
+        this.#cursors?.edited(edits);
+        super.follow(change, origin === this || origin === this.#unrecorded);
+        if (local && origin !== undefined) {
+            this.#caret?.confirmed(edits);
+        } else {
+            this.#caret?.changed(edits);
+        }
+    }
+
+    protected override changed(edits: readonly Edit[], mayWait: boolean): void {
+        this.#checked(edits);
+        if (this.#paused) {
+            this.delayed.push(edits);
+        } else {
+            super.changed(edits, mayWait);
+        }
     }
 
     #checked<Edits extends readonly Edit[]>(edits: Edits): Edits {
@@ -244,36 +195,8 @@ export class TextBinding {
         return edits;
     }
 
-    /** Shows the remote changes that wait only for further ones. The editor then has the present text. */
-    showBatch(): void {
-        const batch = this.#batching ? this.#delayed.splice(0) : [];
-        this.#batching = false;
-        if (batch.length > 0) {
-            this.editor.changed(batch);
-        }
-    }
-
-    #changed(edits: readonly Edit[], mayWait: boolean): void {
-        this.#batching ||= mayWait && !this.composing && !this.delaying && !this.#paused;
-        const draft = this.#composition.hasDraft ? this.editor.draftRange?.() : undefined;
-        if (this.#batching && mayWait) {
-            if (!this.#batches.add(this.#delayed, edits)) {
-                this.showBatch();
-            }
-        } else if (this.#batching || this.delaying || this.#paused || draft && touches(edits, ...draft)) {
-            this.#delayed.push(edits);
-            this.showBatch();
-        } else {
-            this.editor.changed([edits]);
-        }
-    }
-
-    #showDelayed(): void {
-        this.#batching = false;
-        for (let edits = this.#delayed.shift(); edits; edits = this.#delayed.shift()) {
-            this.editor.changed([edits]);
-        }
-        this.#striking = false;
+    override load(): Edit[] {
+        return this.#checked(super.load());
     }
 
     /** Whether all changes of the text are delayed, because the editor has edits that it has not written yet. Setting it shows the earlier ones. */
@@ -283,48 +206,20 @@ export class TextBinding {
 
     set paused(paused: boolean) {
         this.#paused = paused;
-        this.#showDelayed();
-    }
-
-    #selection(): TextSelection | undefined {
-        const selection = this.editor.selection();
-        const follow = (position: number) => this.#delayed.reduce((at, edits) => transformPosition(at, edits, false), position);
-        return selection && { anchor: follow(selection.anchor), head: follow(selection.head) };
-    }
-
-    /** Returns the whole text for an editor that starts anew. Delayed changes are part of it. */
-    load(): Edit[] {
-        this.#delayed = [];
-        this.#striking = false;
-        return this.#checked(this.text.contents());
+        this.showDelayed();
     }
 
     /** The length of the text without the changes that are delayed. */
     get shownLength(): number {
-        return this.#delayed.reduce((length, edits) => length - growthOf(edits), this.text.length);
+        return this.delayed.reduce((length, edits) => length - growthOf(edits), this.text.length);
     }
 
     /** Whether the editor lacks text that the user has only struck, or is getting it back. */
     get correcting(): boolean {
-        return this.#striking;
+        return this.striking;
     }
 
-    /** Whether the editor lacks changes of the text. */
-    get delaying(): boolean {
-        return this.#delayed.length > 0;
-    }
-
-    #listen(event: string, listener: (event: Event) => void, target = this.editor.dom): void {
-        target.addEventListener(event, listener, true);
-        this.#ends.push(() => target.removeEventListener(event, listener, true));
-    }
-
-    /** Whether an input method is composing text. */
-    get composing(): boolean {
-        return this.#composition.active;
-    }
-
-    get readOnly(): boolean {
+    override get readOnly(): boolean {
         return this.#isReadOnly();
     }
 
@@ -342,33 +237,22 @@ export class TextBinding {
     }
 
     /**
-     * Writes an edit of the user. Edits without a pause of 500 ms, and those of one composition, are one undo step.
-     *
      * @param undoable false for an edit that undo leaves alone
      * @param moved whether it inserts what was deleted elsewhere
      */
-    apply(edits: readonly Edit[], undoable = true, moved = false): void {
-        const recomposes = this.#composition.changesDraft;
-        if (undoable) {
-            this.#steps.begin(recomposes);
-            this.#composition.edited();
-        }
-        let own = edits;
-        this.#delayed = this.#delayed.map((others) => {
-            const remaining = transformEdits(others, own, this.#striking);
-            own = transformEdits(own, others, !this.#striking);
-            return remaining;
-        });
+    override apply(edits: readonly Edit[], undoable = true, moved = false): void {
+        const recomposes = this.composition.changesDraft;
+        const own = this.prepare(edits, undoable);
         const { stored = own, correction = [] } = this.suggester?.translate(own, moved, recomposes) ?? {};
         if (correction.length > 0) {
             // It comes before the changes that listeners of the text make.
-            this.#delayed.push(correction);
-            this.#striking = true;
+            this.delayed.push(correction);
+            this.striking = true;
         }
         const origin = undoable ? this : this.#unrecorded;
-        this.#steps.record(undoable ? stored : [], () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
-        if (correction.length > 0 && !this.#composition.hasDraft && !this.#hiding) {
-            this.#showDelayed();
+        this.steps.record(undoable ? stored : [], () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
+        if (correction.length > 0 && !this.composition.hasDraft && !this.#hiding) {
+            this.showDelayed();
         }
     }
 
@@ -385,44 +269,18 @@ export class TextBinding {
     /** Runs a command while the editor lacks some struck text. No changes may be delayed. */
     without(removal: readonly Edit[], back: readonly Edit[], command: () => void): void {
         this.editor.changed([removal]);
-        this.#delayed.push(back);
-        this.#striking = this.#hiding = true;
+        this.delayed.push(back);
+        this.striking = this.#hiding = true;
         try {
             command();
         } finally {
             this.#hiding = false;
-            this.#showDelayed();
+            this.showDelayed();
         }
-    }
-
-    get canUndo(): boolean {
-        return !this.readOnly && this.#steps.canRevert(false);
-    }
-
-    get canRedo(): boolean {
-        return !this.readOnly && this.#steps.canRevert(true);
     }
 
     stopCapturing(): void {
-        this.#steps.stopCapturing();
-    }
-
-    undo(): boolean {
-        return this.canUndo && this.#revert(false);
-    }
-
-    redo(): boolean {
-        return this.canRedo && this.#revert(true);
-    }
-
-    #revert(redo: boolean): boolean {
-        const changed = this.#steps.revert(redo);
-        const { dom } = this.editor;
-        const view = (dom as Partial<Element>).ownerDocument?.defaultView;
-        if (!changed && view) {
-            dom.dispatchEvent(new view.CustomEvent(UNDO_REFUSED, { bubbles: true, composed: true, cancelable: true, detail: { redo } }));
-        }
-        return changed;
+        this.steps.stopCapturing();
     }
 
     /** Tells other users of the selection if they cannot derive it. Call it when that changes in an editor with the focus; it only starts a timer. */
@@ -438,23 +296,10 @@ export class TextBinding {
         return this.#cursors?.remote() ?? [];
     }
 
-    destroy(): void {
-        this.#ends.splice(0).forEach((end) => end());
-        this.#endDrag?.();
+    override destroy(): void {
         this.#cursors?.close();
         this.#caret?.forget();
-        this.#steps.close();
-        this.#delayed = [];
-        this.#composition.endHold();
-    }
-}
-
-const CURSORS = { Caret, Cursors, presenceChannel, sessionChannel };
-
-/** A binding with cursors. The controls of forms have none, so a bundler can leave that code out. */
-export class Binding extends TextBinding {
-    constructor(options: BindingOptions, editor: BoundEditor, suggester?: Suggester) {
-        super(options, editor, suggester, CURSORS);
+        super.destroy();
     }
 }
 
