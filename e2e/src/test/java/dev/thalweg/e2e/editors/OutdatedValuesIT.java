@@ -85,6 +85,8 @@ class OutdatedValuesIT extends OrderForms {
         assertThat(control(bob, "title")).hasValue("Pump");
         enter(control(bob, "title"), "Pump 3");
         assertThat(title).hasValue("Pump 3");
+        // Otherwise the form asks whether she has seen that value.
+        title.click();
 
         List.of("Control+z", "Control+Shift+z").forEach(title::press);
         assertEquals("Pump 3", title.inputValue());
@@ -241,14 +243,14 @@ class OutdatedValuesIT extends OrderForms {
     }
 
     @ParameterizedTest
-    @CsvSource({"number, -, 9, 5, -5", "date, 0304, 2020-01-01, 2025, 2025-03-04"})
-    void theStartOfAValueIsNotReplacedByThatOfAnotherUser(String type, String start, String other, String rest,
-            String expected) throws IOException {
+    @CsvSource({"number, -, 9, 9, 5, -5", "date, 0304, 01012020, 2020-01-01, 2025, 2025-03-04"})
+    void theStartOfAValueIsNotReplacedByThatOfAnotherUser(String type, String start, String keys, String other,
+            String rest, String expected) throws IOException {
         Page ada = open("records", "Ada", Scopes.ALL);
         Page bob = open("records", "Bob", Scopes.ALL);
         control(ada, type).pressSequentially(start);
         assertThat(ada.locator("#status")).hasText("saving");
-        control(bob, type).fill(other);
+        control(bob, type).pressSequentially(keys);
         control(bob, type).blur();
         ada.waitForFunction("([key, value]) => String(extras.get(key)) === value", List.of("1-" + type, other));
 
@@ -305,11 +307,11 @@ class OutdatedValuesIT extends OrderForms {
 
     @ParameterizedTest
     @CsvSource({"number, 12, End -, Control+a Backspace",
-        "date, 2020-01-01, Backspace, ArrowRight Backspace ArrowRight Backspace"})
+        "date, 01012020, Backspace, ArrowRight Backspace ArrowRight Backspace"})
     void aControlCanBeEmptiedAfterATypo(String type, String value, String typo, String keys) throws IOException {
         Page ada = open("records", "Ada", Scopes.ALL);
         Locator input = control(ada, type);
-        input.fill(value);
+        input.pressSequentially(value);
         input.blur();
         List.of((typo + " Enter").split(" ")).forEach(input::press);
         assertThat(input).hasAttribute("aria-invalid", "true");
