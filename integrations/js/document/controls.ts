@@ -1,5 +1,7 @@
 // Finds what a thalweg-document binds, and keeps users from entering what nothing would save.
 
+import { DIALOG } from "../internal/dialogs.js";
+
 export const ELEMENTS = "thalweg-editor, thalweg-threads, thalweg-history, thalweg-status, thalweg-people";
 /* Other forms are not bound, so that a search cannot write a column. */
 const DIALOG_FORMS = "form[method=dialog]:not([data-unbound])";
@@ -10,7 +12,7 @@ export const LIVE = "data-thalweg-live";
 
 const BLOCKED = "data-thalweg-blocked";
 /* Users must still be able to leave a dialog. */
-const CANCEL = ":is([formnovalidate], [type=reset], :is(dialog, [role=dialog], [role=alertdialog]) [type=button])"
+const CANCEL = `:is([formnovalidate], [type=reset], :is(${DIALOG}) [type=button])`
     + ":not([data-thalweg-save], [data-set], [data-add], [data-remove], [data-move])";
 const FAILURE = "data-thalweg-failure";
 /* The messages of the elements are in a module, which may be what has failed. */

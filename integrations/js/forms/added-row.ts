@@ -58,7 +58,8 @@ export class AddedRow implements WaitingWork {
         const { source } = this.list.form;
         const path = source.storedPath(this.list.name);
         // With this code, a linked table has the row already, and adding it again would double it.
-        if (code === "row-exists" || !this.form.source.removed() || source.removed() || !edits.every((edit) => isEditOf(edit, source.structure))) {
+        if (code === "row-exists" || !this.form.source.removed() || source.removed()
+            || !edits.every((edit) => isEditOf(edit, source.structure))) {
             return false;
         }
         // A missing list is created first.

@@ -26,11 +26,13 @@ export const isReachedByKey = (element: Element | undefined): boolean => element
 /** Follows the user until the returned function is called. */
 export function watchAttention(): Unsubscribe {
     const record = (event: Event) => {
-        const [{ type, key }, now] = [event as KeyboardEvent, performance.now()];
+        const { type, key } = event as KeyboardEvent;
+        const now = performance.now();
         if (type === "focusin") {
             reached = isKeyDown ? new WeakRef(event.composedPath()[0]!) : reached;
         } else if (type === "pointerdown" || key === "Escape") {
-            [looked, isKeyDown] = [now, false];
+            looked = now;
+            isKeyDown = false;
         } else if (type === "keyup") {
             isKeyDown = false;
         } else {

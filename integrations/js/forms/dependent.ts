@@ -29,7 +29,8 @@ export class DependentSelects {
      * @param announce tells these scripts. What they change meanwhile is no change of the user
      */
     follow(announce?: () => void): void {
-        [this.#change, this.#isFollowing] = [undefined, true];
+        this.#change = undefined;
+        this.#isFollowing = true;
         announce?.();
         this.#isFollowing = false;
     }

@@ -1,6 +1,7 @@
 // Tells a dialog that the user has dismissed from one that the page has taken away. Component libraries have no common event for that.
 
-export const DIALOG = "dialog, [role=dialog], [role=alertdialog]";
+import { DIALOG } from "../internal/dialogs.js";
+
 const SAVE_BUTTON = ":is(button, input)[data-thalweg-save]";
 /* A click on one of these goes on with the work. */
 const EDITING = `${SAVE_BUTTON}, input:not([type=button], [type=reset], [type=submit]), textarea, select, label, [role=option]`;
@@ -18,7 +19,8 @@ export const actionCount = (): number => actions;
 function record(event: Event): void {
     const { type, key, repeat, isTrusted } = event as KeyboardEvent;
     if (isTrusted && !repeat) {
-        const dismisses = type === "keydown" ? key === "Escape" : type !== "input" && !(event.composedPath()[0] as Partial<Element>).closest?.(EDITING);
+        const dismisses = type === "keydown"
+            ? key === "Escape" : type !== "input" && !(event.composedPath()[0] as Partial<Element>).closest?.(EDITING);
         dismissedAt = dismisses ? location.href : undefined;
         actions++;
     }

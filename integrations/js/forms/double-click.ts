@@ -13,7 +13,8 @@ function placeOf(element: Element): string {
 }
 
 /* The page may move its other controls on purpose, for example to let the user tick off a list. */
-const isBound = (element: Element) => isGuarded((element as HTMLLabelElement).control ?? element) || element.closest("[data-new-row]") !== null;
+const isBound = (element: Element) =>
+    isGuarded((element as HTMLLabelElement).control ?? element) || element.closest("[data-new-row]") !== null;
 
 /* Does what the further click would have done. The first one has placed the caret. */
 function select(control: Element, clicks: number): void {

@@ -1,6 +1,7 @@
+import { DIALOG } from "../internal/dialogs.js";
 import type { Kept } from "../stores/kept.js";
 import type { Cause } from "../stores/typed.js";
-import { actionCount, DIALOG } from "./dismissal.js";
+import { actionCount } from "./dismissal.js";
 import type { Group } from "./group.js";
 import type { Answer } from "./options.js";
 import { keptOf } from "./origin.js";

@@ -30,7 +30,8 @@ export class Groups {
     /** Returns the innermost group around an element, or that of the form which its attribute `form` names. */
     of(element: Element | undefined): Group | undefined {
         for (let at = this.#groups.size > 0 ? element : undefined; at; at = at.parentElement ?? undefined) {
-            const group = this.#groups.get(at) ?? (at === element && at.hasAttribute("form") ? this.#groups.get((at as Control).form!) : undefined);
+            const group = this.#groups.get(at)
+                ?? (at === element && at.hasAttribute("form") ? this.#groups.get((at as Control).form!) : undefined);
             if (group) {
                 return group;
             }

@@ -42,7 +42,8 @@ export class InvalidRow {
         // The message refers to the marks, so it needs one that the user can see for each violation.
         let isMarked = true;
         for (const { path, reason } of violationsOf(rejected)) {
-            const found = [...this.fields].filter((field) => path !== "" && field.paths().includes(path) && !this.page.lists.hasShifted(field.scope.source.value));
+            const found = [...this.fields].filter((field) =>
+                path !== "" && field.paths().includes(path) && !this.page.lists.hasShifted(field.scope.source.value));
             isMarked &&= found.some(({ group }) => !group?.isHidden);
             for (const field of found) {
                 field.markInvalid({ code, reason });
@@ -74,7 +75,8 @@ export class InvalidRow {
         const { value, isShown, control } = work;
         note.set((isShown || value.text === "" ? "" : `${value.text}: `) + scope.describe(problem, control));
         // The form cannot see the correction of an attribute that it lacks.
-        note.offer(answersTo(undefined, scope, () => this.end(work, "write"), () => this.end(work, "discard")).slice(problem === OTHER_INVALID ? 1 : 0));
+        note.offer(answersTo(undefined, scope, () => this.end(work, "write"),
+            () => this.end(work, "discard")).slice(problem === OTHER_INVALID ? 1 : 0));
         wait.stop = this.page.unsaved.wait(value);
         stop?.();
     }
@@ -102,7 +104,8 @@ export class InvalidRow {
     check(): void {
         const isChanged = ([field, context]: [Field, string]) => field.context() !== context;
         const { container } = this;
-        if (this.#watched.size > 0 && !container.disposed && !container.dirty && !container.readOnly && (this.#mayBeCorrected || [...this.#watched].some(isChanged))) {
+        if (this.#watched.size > 0 && !container.disposed && !container.dirty && !container.readOnly
+            && (this.#mayBeCorrected || [...this.#watched].some(isChanged))) {
             this.#watched.forEach((_, field) => this.fields.has(field) && field.markInvalid(undefined));
             this.#watched.clear();
             this.#mayBeCorrected = false;

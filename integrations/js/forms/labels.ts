@@ -16,7 +16,8 @@ const warned = new Set<string>();
 function activate(event: Event): void {
     const label = event.currentTarget as HTMLLabelElement;
     const control = controls.get(label)!;
-    if (control.id === label.htmlFor && control !== label.control && !event.defaultPrevented && !label.contains((event.target as Element).closest(INTERACTIVE))) {
+    if (control.id === label.htmlFor && control !== label.control && !event.defaultPrevented
+        && !label.contains((event.target as Element).closest(INTERACTIVE))) {
         event.preventDefault();
         control.focus();
         control.click();

@@ -16,7 +16,8 @@ function findIn({ initialObjects }: Container, { name, scope }: Field): { readon
     const structure = part?.structure ?? part;
     const path = [...scope.source.storedPath(name)];
     if (!structure || !("view" in structure)) {
-        return path.length === 1 && structure && "get" in structure ? { value: (structure as Map<string, unknown>).get(name), path } : undefined;
+        return path.length === 1 && structure && "get" in structure
+            ? { value: (structure as Map<string, unknown>).get(name), path } : undefined;
     }
     const stable = scope.source.path(true);
     let value: unknown = (structure as SharedTree).view().root;
@@ -73,7 +74,8 @@ export class LateWrites {
             const found = work.edits.some(isOpen) ? findIn(work.document, field) : undefined;
             const edits = work.edits.filter((edit) => found && isOpen(edit) && isEditOf(edit, source.structure)
                 && writesOf(edit.operation).some((write) => touches(write, found.path)));
-            if (edits.some(({ operation }) => mayStore(operation, found!.value)) && field.takeBack(found!.value, edits.some(({ reason }) => reason === LATE_SENTENCE))) {
+            if (edits.some(({ operation }) => mayStore(operation, found!.value))
+                && field.takeBack(found!.value, edits.some(({ reason }) => reason === LATE_SENTENCE))) {
                 this.note(edits);
             }
         }

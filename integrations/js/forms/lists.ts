@@ -90,7 +90,9 @@ export class Lists {
     }
 
     #displace(before: ReadonlyMap<unknown, number>, rows: readonly unknown[]): void {
-        const [now, from, { latest }] = [performance.now(), activeElement(), this];
+        const now = performance.now();
+        const from = activeElement();
+        const { latest } = this;
         // A user who is not in another control may be on a button of that field's row.
         const around = from === latest?.element || !from?.matches("input, textarea, select") ? lineageOf(latest?.scope.source.value) : [];
         const own = rows.findIndex((row) => before.has(row) && around.includes(row as object));

@@ -36,7 +36,8 @@ export function removeCopies(root: Element, isUsed: (row: Element) => boolean): 
             element.remove();
         }
     }
-    for (const control of [root, ...root.querySelectorAll(`[${DISABLED}]`)].filter((each) => each.hasAttribute(DISABLED) && !disabled.has(each))) {
+    for (const control of [root, ...root.querySelectorAll(`[${DISABLED}]`)].filter((each) =>
+        each.hasAttribute(DISABLED) && !disabled.has(each))) {
         ["disabled", DISABLED].forEach((name) => control.removeAttribute(name));
     }
 }
@@ -144,7 +145,8 @@ export class Note {
 
     /** Gives the text and its controls a custom property with a colour, or removes that. */
     setColor(color: string): void {
-        [...this.controls, this.#element].forEach((each) => (each as HTMLElement | undefined)?.style.setProperty(`--thalweg-${this.kind}-color`, color));
+        [...this.controls, this.#element].forEach((each) =>
+            (each as HTMLElement | undefined)?.style.setProperty(`--thalweg-${this.kind}-color`, color));
     }
 
     /** Shows a button for each answer after the text. */

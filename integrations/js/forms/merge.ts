@@ -17,7 +17,8 @@ const unitsOf = (text: string): string[] => text.replace(/\r\n?/g, "\n").match(U
 
 function changesOf(before: readonly string[], after: readonly string[]): Change[] {
     const changes: Change[] = [];
-    let [from, text] = [0, ""];
+    let from = 0;
+    let text = "";
     for (const [index, to] of [...commonUnits(before, after), before.length].entries()) {
         if (to < 0) {
             text += after[index]!;
@@ -26,7 +27,8 @@ function changesOf(before: readonly string[], after: readonly string[]): Change[
         if (to > from || text !== "") {
             changes.push({ from, to, text });
         }
-        [from, text] = [to + 1, ""];
+        from = to + 1;
+        text = "";
     }
     return changes;
 }

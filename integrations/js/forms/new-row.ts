@@ -103,7 +103,8 @@ export class NewRow {
                     reset(control);
                 }
             }
-            const own = () => [...element.querySelectorAll<HTMLElement>("[data-error-for]")].find(({ dataset }) => dataset.errorFor === name);
+            const own = () => [...element.querySelectorAll<HTMLElement>("[data-error-for]")].find(({ dataset }) =>
+                dataset.errorFor === name);
             const error = before.find((each) => each.controls[0] === controls[0])?.error
                 ?? new Note("error", controls, (note) => insertAfter(controls.at(-1)!, note), own);
             return { name, controls, slot, error };
@@ -137,7 +138,8 @@ export class NewRow {
     }
 
     #track(): void {
-        const [stop, entered] = [this.#stopWaiting, this.#entered()];
+        const stop = this.#stopWaiting;
+        const entered = this.#entered();
         this.#isFilled = entered.length > 0;
         this.#stopWaiting = all(...entered.map((value) => this.form.page.unsaved.wait(value)));
         stop?.();
@@ -207,14 +209,16 @@ export class NewRow {
         }
         const entered = this.#entered();
         const row = append(rowContent(this.form.source.slot(this.list), (name) => {
-            const preset = name.split(".").filter(Boolean).reduce((at, key) => (isObject(at) && Object.hasOwn(at, key) ? at[key] : undefined), defaults);
+            const preset = name.split(".").filter(Boolean).reduce((at, key) =>
+                (isObject(at) && Object.hasOwn(at, key) ? at[key] : undefined), defaults);
             // A name that ends with a point asks whether an optional object is needed.
             const needed = name.endsWith(".") && entered.some((each) => each.name.startsWith(name));
             return values.has(name) ? { value: values.get(name) } : needed || preset !== undefined ? { value: preset } : undefined;
         }));
         if (row) {
             const others = this.#others().filter((each) => !/file|output/.test(each.type) && isChanged([each]));
-            row.entered = { texts: new Map(entered.map(({ name, text }) => [name, text])), others: new Map(others.map((each) => [each, textIn([each])])) };
+            row.entered = { texts: new Map(entered.map(({ name, text }) => [name, text])),
+                others: new Map(others.map((each) => [each, textIn([each])])) };
         }
         this.discard();
         this.firstControl?.focus();
@@ -257,7 +261,8 @@ export class NewRow {
     close(): void {
         const { page } = this.form;
         // The next binding can be for another record.
-        this.#entered().forEach((value) => page.unsaved.giveBack({ ...value, cause: this.form.source.removed() ? undefined : "reasonFormEnded" }));
+        this.#entered().forEach((value) =>
+            page.unsaved.giveBack({ ...value, cause: this.form.source.removed() ? undefined : "reasonFormEnded" }));
         this.discard();
         this.setEnabled(true);
         this.#closed.abort();

@@ -53,7 +53,8 @@ function writesIn({ fieldChanges = [] }: NodeChange, parent: Path): Write[] {
             return (change as [number, NodeChange][]).flatMap(([index, inner]) => below(index, inner));
         }
         const { r: replacement, c: children = [] } = change as { r?: unknown; c?: [unknown, NodeChange][] };
-        return [...replacement ? [{ path: [...parent, fieldKey], isList: false }] : [], ...children.flatMap(([, inner]) => below(0, inner))];
+        return [...replacement ? [{ path: [...parent, fieldKey], isList: false }] : [],
+            ...children.flatMap(([, inner]) => below(0, inner))];
     });
 }
 
@@ -64,7 +65,8 @@ export function writesOf(operation: unknown): Write[] {
         return [{ path: [...path.split("/").filter(Boolean), key], isList: false }];
     }
     // Each path begins with the field that has the root.
-    return changeset.flatMap(({ data }) => writesIn({ fieldChanges: data?.changes ?? [] }, [])).map((write) => ({ ...write, path: write.path.slice(1) }));
+    return changeset.flatMap(({ data }) => writesIn({ fieldChanges: data?.changes ?? [] }, []))
+        .map((write) => ({ ...write, path: write.path.slice(1) }));
 }
 
 /** @param inAnyRow whether indexes need not be the same */
@@ -85,4 +87,5 @@ export function mentions(json: unknown, value: unknown): boolean {
 }
 
 /** Whether an operation may store a value. It does not have an empty one, nor the whole of a list. */
-export const mayStore = (operation: unknown, value: unknown): boolean => value === undefined || typeof value === "object" || mentions(operation, value);
+export const mayStore = (operation: unknown, value: unknown): boolean =>
+    value === undefined || typeof value === "object" || mentions(operation, value);

@@ -7,7 +7,8 @@ import { textOf, type Control } from "./values.js";
 
 /* Returns the text of the option, radio button or checkbox with a value. */
 function choiceIn(controls: readonly Element[], value: string): string | undefined {
-    const choice = controls.flatMap((control) => (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
+    const choice = controls.flatMap((control) =>
+        (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
         .find((each) => (each as Control).value === value);
     return choice && (labelOf(choice) || choice.textContent.trim());
 }

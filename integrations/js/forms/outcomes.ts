@@ -16,8 +16,10 @@ export class Outcomes {
 
     /** Waits like `synced()`, and again if it has failed only because of rejections with some outcomes. */
     despite(harmless: readonly Outcome[], synced: () => Promise<void>): Promise<void> {
-        const [first, seen] = [synced(), [] as Outcome[]];
+        const first = synced();
+        const seen = [] as Outcome[];
         return first.finally(this.on((outcome) => seen.push(outcome))).catch((error: unknown) =>
-            (seen.length > 0 && seen.every((outcome) => harmless.includes(outcome)) ? this.despite(harmless, synced) : Promise.reject(error)));
+            (seen.length > 0 && seen.every((outcome) => harmless.includes(outcome))
+                ? this.despite(harmless, synced) : Promise.reject(error)));
     }
 }

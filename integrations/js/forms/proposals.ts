@@ -12,7 +12,8 @@ const isUsable = (control: Control) => !control.matches(":disabled, [readonly], 
 
 /* The order of choices and the digits of a time depend on who has stored them. */
 const canonical = (value: unknown, { format }: Slot) =>
-    (Array.isArray(value) ? value.map((each) => JSON.stringify(each)).sort() : format === "instant" && typeof value === "string" ? Date.parse(value) : value ?? null);
+    (Array.isArray(value) ? value.map((each) => JSON.stringify(each)).sort() : format === "instant" && typeof value === "string"
+        ? Date.parse(value) : value ?? null);
 
 function fitsSchema(value: unknown, { type, elementType, format }: Pick<Slot, "type" | "elementType" | "format">): boolean {
     return Array.isArray(value) ? (type ?? "array") === "array" && value.every((each) => fitsSchema(each, { type: elementType, format }))
@@ -45,8 +46,10 @@ export function offerOf(field: Field, controls: readonly Control[], enter: (valu
     }
     const isAllowed = field.watchOnce(changed) && (controls.some(isUsable) || controls.length === 0);
     const parsed = enter(to, slot);
-    const result = fitsSchema(to, slot) && parsed && "value" in parsed && sameJson(canonical(parsed.value, slot), canonical(to, slot)) ? parsed : undefined;
+    const result = fitsSchema(to, slot) && parsed && "value" in parsed && sameJson(canonical(parsed.value, slot), canonical(to, slot))
+        ? parsed : undefined;
     const isStale = !sameJson(snapshot(slot.get()) ?? null, from);
     const obstacle = isStale ? "stale" : !isAllowed ? "blocked" : result ? undefined : "invalid";
-    return { from: wordsOf(from, controls, slot), to: wordsOf(to, controls, slot), obstacle, apply: () => !obstacle && field.adopt(slot, result!.value) };
+    return { from: wordsOf(from, controls, slot), to: wordsOf(to, controls, slot), obstacle,
+        apply: () => !obstacle && field.adopt(slot, result!.value) };
 }

@@ -22,8 +22,11 @@ export class Removals {
 
     /** Removes a row, and offers to bring it back. */
     remove(rows: TreeNode & readonly unknown[] & { removeAt(index: number): void }, index: number): void {
-        const [row, previous] = [rows[index], index > 0 ? rows[index - 1] : undefined];
-        const [identity, values, copy] = [identityOf(row), { ...row as object }, copierOf(row)];
+        const row = rows[index];
+        const previous = index > 0 ? rows[index - 1] : undefined;
+        const identity = identityOf(row);
+        const values = { ...row as object };
+        const copy = copierOf(row);
         rows.removeAt(index);
         this.#show(identity, values, () => {
             const position = rows.indexOf(previous) + 1 || Math.min(index, rows.length);

@@ -1,6 +1,6 @@
 // Takes the keys of a user whose row was removed. Users type without looking, so their next Tab would select a value of another row.
 
-import { button, createDialog } from "../internal/dialogs.js";
+import { button, createDialog, DIALOG } from "../internal/dialogs.js";
 import { activeElement, isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
 import { capture } from "../internal/listen.js";
@@ -8,7 +8,6 @@ import { afterPress } from "../internal/press.js";
 import type { Kept } from "../stores/kept.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { typedValuesOf } from "../stores/typed.js";
-import { DIALOG } from "./dismissal.js";
 import type { Field } from "./field.js";
 import { isUserEvent } from "./focus.js";
 import { DISMISS, ROW_REMOVED } from "./problems.js";
@@ -46,7 +45,8 @@ function showNotice(scope: Scope, typed: Kept, path: Path, replaces: boolean): v
     const around = path.find(({ element }) => element.isConnected)?.element ?? document.body;
     const message = Object.assign(document.createElement("p"), { id: `thalweg-${randomId()}` });
     const notice = Object.assign(createDialog("thalweg-removed", message), { open: true, tabIndex: -1 });
-    const box = Object.assign(document.createElement("textarea"), { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret, rows: 3 });
+    const box = Object.assign(document.createElement("textarea"),
+        { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret, rows: 3 });
     message.textContent = scope.describe(ROW_REMOVED, around);
     box.value += replaces && box.value !== "" ? "\n" : "";
     const values = typedValuesOf(scope.container);

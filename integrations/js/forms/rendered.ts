@@ -51,7 +51,8 @@ export function asRendered(control: Control): Control {
 /** Whether the text of a control that has never been bound differs from that of its HTML. */
 export function isTypedEarly(control: Control): boolean {
     return (isTyping(control) || control.type === "range" || control.type === "color") && !formModel.hasFilled?.(control)
-        && (control.validity.badInput || (control.value !== control.defaultValue || asRestored(control) !== undefined) && control.value !== asRendered(control).value);
+        && (control.validity.badInput || (control.value !== control.defaultValue || asRestored(control) !== undefined)
+            && control.value !== asRendered(control).value);
 }
 
 /** Whether the user has made a choice in a control that has never been bound. */
@@ -63,5 +64,6 @@ export function isChosenEarly(control: Control): boolean {
 
 /** Whether the user is in a control inside an element that has never been bound, or has changed one. */
 export function isUsedEarly(element: Element): boolean {
-    return [...element.querySelectorAll<Control>("input, textarea, select")].some((each) => isActive(each) || isTypedEarly(each) || isChosenEarly(each));
+    return [...element.querySelectorAll<Control>("input, textarea, select")].some((each) =>
+        isActive(each) || isTypedEarly(each) || isChosenEarly(each));
 }

@@ -39,7 +39,8 @@ export class Repetition {
 
     /* Returns the nodes with a refused value that is older than their latest one. */
     #due(): unknown[] {
-        const older = this.#latest.size > 0 ? this.#refused().filter((field) => (this.#latest.get(field.scope.source.value) ?? field) !== field) : [];
+        const older = this.#latest.size > 0
+            ? this.#refused().filter((field) => (this.#latest.get(field.scope.source.value) ?? field) !== field) : [];
         return [...new Set(older.map(({ scope }) => scope.source.value))];
     }
 
@@ -103,7 +104,8 @@ export class Repetition {
         try {
             this.container.edit(() => {
                 fields.forEach((field) => field.finish());
-                if (isChosen && fields.some((field) => !field.typed) && latest.adopt(latest.scope.source.slot(latest.name)!, choice.value)) {
+                if (isChosen && fields.some((field) => !field.typed)
+                    && latest.adopt(latest.scope.source.slot(latest.name)!, choice.value)) {
                     pending.editOf(latest).repetition = "sent";
                 }
             });
@@ -114,7 +116,8 @@ export class Repetition {
         const written = problems.filter(([field]) => !field.typed && this.container.dirty);
         for (const [field, problem] of written) {
             const edit = pending.editOf(field);
-            [edit.repetition, edit.retriedAfter] = ["sent", problem];
+            edit.repetition = "sent";
+            edit.retriedAfter = problem;
         }
         return written;
     }

@@ -20,7 +20,8 @@ export function followSelection(before: string, after: string, start: number, en
                 break;
             }
             if (position < to) {
-                const [head, tail] = [before.slice(from, position), before.slice(position, to)];
+                const head = before.slice(from, position);
+                const tail = before.slice(position, to);
                 const caret = text.startsWith(head) ? head.length : text.length - (text.endsWith(tail) ? tail.length : 0);
                 return from + shift + { start: 0, end: text.length, caret }[side];
             }
@@ -44,7 +45,8 @@ const unnoticed = new WeakMap<Element, { readonly time: number; readonly ended: 
 /* A user who leaves the control or moves the selection has looked at it. */
 function markUnnoticed(control: TextElement): void {
     const stateOf = () => [control.selectionStart, selectedIn(control), control.value].join();
-    const [state, ended] = [stateOf(), new AbortController()];
+    const state = stateOf();
+    const ended = new AbortController();
     const options = { capture: true, signal: ended.signal };
     unnoticed.set(control, { time: performance.now(), ended });
     control.addEventListener("beforeinput", () => stateOf() === state || ended.abort(), options);

@@ -58,7 +58,8 @@ export class FieldEdit {
         const edits = latest ? editsOf(field, rejected.edits, [latest.value, ...this.#corrected]) : [];
         return {
             edits,
-            reverted: edits.length > 0 && (latest!.text === undefined || !this.isLatest(snapshot(field.scope.source.slot(field.name)?.get()))),
+            reverted: edits.length > 0 && (latest!.text === undefined
+                || !this.isLatest(snapshot(field.scope.source.slot(field.name)?.get()))),
             corrected: this.#indexOfCorrected(rejected) >= 0,
             repeated: repetition !== undefined,
             discarded: repetition === "discarded",
@@ -72,6 +73,7 @@ export class FieldEdit {
     }
 
     #indexOfCorrected({ edits }: RejectedEdit): number {
-        return this.#corrected.findIndex((value) => editsOf(this.field, edits, [value]).some(({ operation }) => mayStore(operation, value)));
+        return this.#corrected.findIndex((value) =>
+            editsOf(this.field, edits, [value]).some(({ operation }) => mayStore(operation, value)));
     }
 }

@@ -86,7 +86,8 @@ const UNREACHABLE: Slot = { fixed: true, get: () => undefined, set() {} };
 export const isNode = (value: unknown): value is Node => isTreeNode(value);
 /* A field can have the name "constructor". */
 const schemaOf = (node: Node) => (Object.getPrototypeOf(node) as { constructor: Schema }).constructor;
-const member = <T>(members: Readonly<Record<string, T>> | undefined, name: string) => (members && Object.hasOwn(members, name) ? members[name] : undefined);
+const member = <T>(members: Readonly<Record<string, T>> | undefined, name: string) =>
+    (members && Object.hasOwn(members, name) ? members[name] : undefined);
 
 /** Returns a copy of a stored value. An array node is mutable, and other nodes can be large. */
 export const snapshot = (value: unknown): unknown =>
@@ -102,7 +103,8 @@ export function copierOf(value: unknown): () => unknown {
     const schema = schemaOf(value) as Schema & (new (content: unknown) => unknown);
     const entries = schema.kind === "object" ? Object.entries(value) : [...(value as unknown as Map<string, unknown>).entries()];
     const copiers = entries.map(([key, child]) => [key, copierOf(child)] as const);
-    return () => new schema(schema.kind === "array" ? copiers.map(([, copy]) => copy()) : Object.fromEntries(copiers.map(([key, copy]) => [key, copy()])));
+    return () => new schema(schema.kind === "array"
+        ? copiers.map(([, copy]) => copy()) : Object.fromEntries(copiers.map(([key, copy]) => [key, copy()])));
 }
 
 /** Returns the type of a place if it has only one, and whether it allows null. */
@@ -111,7 +113,8 @@ function typesOf(declared: unknown): { schema: Schema | undefined; type: string 
         .map((each) => (typeof each === "function" && !("identifier" in each) ? (each as () => Schema)() : each as Schema));
     const others = types.filter(({ identifier }) => identifier !== `${LEAF}null`);
     const schema = others.length === 1 ? others[0] : undefined;
-    return { schema, type: schema?.kind === "leaf" ? schema.identifier!.slice(LEAF.length) : schema?.kind, nullable: others.length < types.length };
+    return { schema, type: schema?.kind === "leaf" ? schema.identifier!.slice(LEAF.length) : schema?.kind,
+        nullable: others.length < types.length };
 }
 
 /** Returns what an object's schema says about one of its fields. */
@@ -133,7 +136,8 @@ function contentOf(schema: Schema, prefix: string, entered: Entered): Record<str
     return Object.fromEntries(Object.keys(schema.info ?? {}).flatMap((name) => {
         const { type, format, empty, fixed } = declarationOf(schema, name, undefined);
         const nested = type === "object" && (!empty || entered(`${prefix}${name}.`));
-        const blank = new Map<unknown, unknown>([["string", format ? undefined : ""], ["boolean", false], ["array", []], ["map", {}]]).get(type);
+        const blank = new Map<unknown, unknown>([["string", format ? undefined : ""], ["boolean", false], ["array", []],
+            ["map", {}]]).get(type);
         const found = nested ? { value: contentOf(typesOf(schema.info![name]).schema!, `${prefix}${name}.`, entered) }
             : entered(prefix + name) ?? empty ?? (blank === undefined || fixed ? undefined : { value: blank });
         if (!found && !fixed) {
@@ -215,7 +219,8 @@ function keySlot(map: Keyed, key: string, type: string | undefined, format: Form
         empty: { value: undefined },
         get() {
             const reading = map.get(key) as Reading<unknown>;
-            return !map.structure ? reading : reading.kind === "decoded" ? reading.value : reading.kind === "notDecoded" ? reading.raw : undefined;
+            return !map.structure ? reading : reading.kind === "decoded" ? reading.value : reading.kind === "notDecoded"
+                ? reading.raw : undefined;
         },
         set: (value) => void (value === undefined ? map.delete(key) : map.set(key, value)),
     };
@@ -230,7 +235,8 @@ function nodeSlot(node: Node, name: string, format: Format | undefined, prefix =
     if (kind === "object" && Object.hasOwn(node, name)) {
         const declaration = declarationOf(schema, name, format);
         const isNewList = (value: unknown) => declaration.type === "array" && Array.isArray(value) && node[name] == null;
-        return { ...declaration, get: () => node[name], set: (value) => (isNewList(value) ? create(node, name, value) : void (node[name] = value)) };
+        return { ...declaration, get: () => node[name],
+            set: (value) => (isNewList(value) ? create(node, name, value) : void (node[name] = value)) };
     }
     const dot = name.indexOf(".");
     if (kind === "object" && dot > 0 && Object.hasOwn(node, name.slice(0, dot))) {
@@ -239,7 +245,8 @@ function nodeSlot(node: Node, name: string, format: Format | undefined, prefix =
             : isNode(child) ? nodeSlot(child, name.slice(dot + 1), format, prefix + name.slice(0, dot + 1)) : undefined;
     }
     // A getter of the application's class, such as a sum.
-    return kind === "object" && name in node && typeof node[name] !== "function" ? { ...UNREACHABLE, format, get: () => node[name] } : undefined;
+    return kind === "object" && name in node && typeof node[name] !== "function"
+        ? { ...UNREACHABLE, format, get: () => node[name] } : undefined;
 }
 
 /** Watches each node on the way to a field, and the array that the field may have. */
@@ -254,7 +261,8 @@ function watchField(node: Node, name: string, listener: () => void): Unsubscribe
     const watchChild = () => {
         const child = isMap ? (node as unknown as Keyed).get(key) : node[key];
         return !isNode(child) ? undefined
-            : key === name ? watch(child as unknown as FormValue, listener, "nodeChanged") : watchField(child, name.slice(key.length + 1), listener);
+            : key === name ? watch(child as unknown as FormValue, listener, "nodeChanged")
+            : watchField(child, name.slice(key.length + 1), listener);
     };
     let unwatchChild = watchChild();
     return all(() => unwatchChild?.(), watchKey(value, key, () => {
@@ -279,7 +287,8 @@ function pathOf(node: Node, stable: boolean): string[] {
     return [...pathOf(parent, stable), identifier ?? String(key)];
 }
 
-const storedKey = (schema: Schema | undefined, name: string) => (schema?.kind === "object" ? member(schema.info, name)?.key : undefined) ?? name;
+const storedKey = (schema: Schema | undefined, name: string) =>
+    (schema?.kind === "object" ? member(schema.info, name)?.key : undefined) ?? name;
 
 function storedPathOf(node: Node): Path {
     const { parent, key } = placeOf(node);
@@ -314,7 +323,8 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
         const root = topOf(given);
         return {
             ...common,
-            fingerprint: () => (pathOf(given, true).some((key) => /^\d+$/.test(key)) ? Object.values(given).filter((each) => !isNode(each)) : undefined),
+            fingerprint: () => (pathOf(given, true).some((key) => /^\d+$/.test(key))
+                ? Object.values(given).filter((each) => !isNode(each)) : undefined),
             removed: () => topOf(given) !== root,
             structure: placeOf(given).tree ?? "",
             slot: (name) => marked(given, nodeSlot(given, name, member(formats, name))),
@@ -325,7 +335,8 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
     }
     const map = given as Keyed | undefined;
     if (typeof map?.get !== "function" || typeof map.set !== "function" || !("keys" in map) || !("on" in (map.structure ?? map))) {
-        throw Object.assign(new TypeError(`value must be an object or map node of a tree, or a map, was ${String(value)}`), { code: "argument" });
+        throw Object.assign(new TypeError(`value must be an object or map node of a tree, or a map, was ${String(value)}`),
+            { code: "argument" });
     }
     const { id = "", path = "" } = map.structure ?? map;
     const keys = path.split("/").filter(Boolean);

@@ -22,7 +22,8 @@ const isLowSurrogate = (text: string, index: number) => (text.charCodeAt(index) 
 /** Returns how many characters two texts share at each end. Where that is ambiguous, the change ends at the caret. */
 function commonEnds(before: string, after: string, caret: number): { start: number; end: number } {
     const shorter = Math.min(before.length, after.length);
-    let [start, end] = [0, 0];
+    let start = 0;
+    let end = 0;
     const extendEnd = (limit: number) => {
         while (end < limit && before[before.length - 1 - end] === after[after.length - 1 - end]) {
             end++;
@@ -114,7 +115,8 @@ export class TextControl {
     /** Writes the words that have waited, and returns whether they fit the stored text. Without `writes`, it drops them. */
     release(writes: boolean): boolean {
         const { control } = this;
-        const [base, stored] = [this.#held?.base, this.#stored];
+        const base = this.#held?.base;
+        const stored = this.#stored;
         const merged = writes && base !== undefined ? mergeWords(base, control.value, stored, true) : undefined;
         let position = 0;
         const edits = changedWords(stored, merged ?? stored).flatMap(({ from, to, text }): Edit[] => {
@@ -153,14 +155,16 @@ export class TextControl {
         let position = 0;
         for (const edit of edits) {
             if (!("retain" in edit)) {
-                control.setRangeText("insert" in edit ? this.#visible(edit.insert) : "", position, position + ("delete" in edit ? edit.delete : 0));
+                control.setRangeText("insert" in edit ? this.#visible(edit.insert) : "", position,
+                    position + ("delete" in edit ? edit.delete : 0));
             }
             position += "retain" in edit ? edit.retain : "insert" in edit ? edit.insert.length : 0;
         }
         this.#shown = control.value;
         // Safari gives the focus to a control whose selection is set.
         if (control.matches(":focus") && start !== null && end !== null) {
-            control.setSelectionRange(transformPosition(start, edits, start < end), transformPosition(end, edits, false), selectionDirection ?? undefined);
+            control.setSelectionRange(transformPosition(start, edits, start < end), transformPosition(end, edits, false),
+                selectionDirection ?? undefined);
         }
         Object.assign(control, { scrollTop, scrollLeft });
     }

@@ -51,7 +51,8 @@ export class ControlUndo {
             if (isUpdating(control)) {
                 return;
             }
-            const hadPoint = this.#hidesPoint || /\D/.test(this.#latest.value.replace("-", "") + ((event as InputEvent).data ?? "").replace("-", ""));
+            const hadPoint = this.#hidesPoint
+                || /\D/.test(this.#latest.value.replace("-", "") + ((event as InputEvent).data ?? "").replace("-", ""));
             this.#hidesPoint = event.isTrusted && control.type === "number" && hadPoint && /^-?\d+$/.test(control.value);
             this.#latest = this.#state();
             this.#steps.redo = event.isTrusted ? [] : this.#steps.redo;
@@ -66,7 +67,8 @@ export class ControlUndo {
             }
             // The application's own listeners come first.
             if (directionOf(event)) {
-                control.ownerDocument.defaultView?.addEventListener("keydown", (last) => last === event && this.#handle(event), { once: true });
+                control.ownerDocument.defaultView?.addEventListener("keydown", (last) => last === event && this.#handle(event),
+                    { once: true });
             }
         });
     }
@@ -78,7 +80,9 @@ export class ControlUndo {
      */
     discarding(expiring: boolean): void {
         this.#push(this.#present());
-        [this.#steps.redo, this.#discarding, this.#expiring] = [[], true, expiring];
+        this.#steps.redo = [];
+        this.#discarding = true;
+        this.#expiring = expiring;
     }
 
     /** Call it when the control has nothing unsaved, with the text that it shows. */
@@ -103,12 +107,15 @@ export class ControlUndo {
     }
 
     clear(): void {
-        [this.#steps, this.#expiring] = [{ undo: [], redo: [] }, false];
+        this.#steps = { undo: [], redo: [] };
+        this.#expiring = false;
         this.#replaced();
     }
 
     #replaced(): void {
-        [this.#latest, this.#inputType, this.#hidesPoint] = [this.#state(), undefined, false];
+        this.#latest = this.#state();
+        this.#inputType = undefined;
+        this.#hidesPoint = false;
     }
 
     #push(state: State): void {
@@ -156,7 +163,8 @@ export class ControlUndo {
         }
         event.preventDefault();
         this.#expiring = false;
-        const [present, direction] = [this.#present(), directionOf(event)!];
+        const present = this.#present();
+        const direction = directionOf(event)!;
         const steps = isActive(control) && !control.readOnly ? this.#steps[direction] : [];
         // Enter in an input, for example, has begun a step without a change.
         const differs = ({ value }: State) => value !== present.value || !this.#isReadable() || this.#hidesPoint;

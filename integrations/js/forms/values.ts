@@ -35,7 +35,8 @@ const errors = new WeakMap<Control, string>();
 const problem = (...message: Parameters<typeof formProblem>) => ({ problem: formProblem(...message) });
 export const isSelect = (control: Control): control is HTMLSelectElement => control.localName === "select";
 const isNumeric = (control: Control | undefined) => control?.type === "number" || control?.type === "range";
-const isNumber = (type: string | undefined, format: Format | undefined) => type === "number" || format === "decimal" || format === "integer";
+const isNumber = (type: string | undefined, format: Format | undefined) =>
+    type === "number" || format === "decimal" || format === "integer";
 
 /** Whether the user chooses a value at once, instead of typing it. */
 export const isChoice = (control: Control): boolean => isSelect(control) || control.type === "checkbox" || control.type === "radio";
@@ -45,7 +46,8 @@ export const editsDate = ({ key }: KeyboardEvent): boolean => /^(\d|Backspace|De
 
 /** Whether an element takes its value from the keyboard, so that it can be unfinished. */
 export const isTyping = (element: Element): element is HTMLInputElement | HTMLTextAreaElement => element.localName === "textarea"
-    || element.localName === "input" && (isDate(element as Control) || ["text", "search", "tel", "url", "email", "password", "number"].includes((element as Control).type));
+    || element.localName === "input" && (isDate(element as Control)
+        || ["text", "search", "tel", "url", "email", "password", "number"].includes((element as Control).type));
 
 /** Returns the decimal separator of a language. */
 export function separatorIn(language: string | undefined): string {
@@ -79,7 +81,8 @@ export function hasPartialYear(value: unknown, control: Control | undefined, slo
 export function isList(controls: readonly Control[], slot: Slot): boolean {
     const control = controls[0]!;
     return control.type === "select-multiple"
-        || control.type === "checkbox" && (slot.type === "array" || Array.isArray(slot.get()) || new Set(controls.map(({ value }) => value)).size > 1);
+        || control.type === "checkbox" && (slot.type === "array" || Array.isArray(slot.get())
+            || new Set(controls.map(({ value }) => value)).size > 1);
 }
 
 /** Returns the options of a select, or else the controls, each with the name of the member that tells whether it is chosen. */
@@ -104,7 +107,8 @@ export function showChosen(controls: readonly Control[], values: readonly string
 export const choiceStates = (controls: readonly Control[]): unknown[] => choicesOf(controls).flatMap(([choice]) => [choice, choice.value]);
 
 /** Replaces the full-width digits and signs that input methods for Chinese and Japanese produce. */
-export const plainDigits = (text: string): string => text.trim().replace(/[\uFF0B-\uFF19]/g, (each) => each.normalize("NFKC")).replace("\u2212", "-");
+export const plainDigits = (text: string): string =>
+    text.trim().replace(/[\uFF0B-\uFF19]/g, (each) => each.normalize("NFKC")).replace("\u2212", "-");
 
 /* Removes the separators of digit groups, unless the only one could be a decimal separator. India has groups of two before the last one. */
 function ungrouped(typed: string): string {
@@ -220,15 +224,18 @@ export function hasOtherFormat({ format, get }: Slot): boolean {
 
 /** Returns whether a select has no option for a stored value that is not empty. */
 export function lacksOption(control: Control, slot: Slot): boolean {
-    const [text, { type, format }] = [textOf(control, slot), kindOf(control, slot)];
-    return control.type === "select-one" && text !== "" && choiceFor(format === "instant" ? text : slot.get(), textsIn([control]), type, format) === undefined;
+    const text = textOf(control, slot);
+    const { type, format } = kindOf(control, slot);
+    return control.type === "select-one" && text !== ""
+        && choiceFor(format === "instant" ? text : slot.get(), textsIn([control]), type, format) === undefined;
 }
 
 const withoutMask = (text: string) => text.replace(/[\s()[\]]/g, "").replace(/(?!^)-(?!$)/g, "");
 
 /** Returns whether the text of a control is the stored number, or the stored text except for spaces, brackets and inner hyphens. */
 export function isFormatting(control: Control, slot: Slot): boolean {
-    const [{ value }, { type, format }] = [control, kindOf(control, slot)];
+    const { value } = control;
+    const { type, format } = kindOf(control, slot);
     const number = isNumber(type, format) ? meaningOf(String(slot.get()), type, format) : undefined;
     // Scripts write a number with a point, or in the language of the page.
     const spellings = [value, value.replace(/[.,](?=\d{3}$)/, (mark) => (mark === separatorOf(control) ? "." : ""))];
@@ -244,8 +251,11 @@ function elementTypeOf(slot: Slot): string | undefined {
 
 /** Returns the elements of a stored list, each with its choice if the page has one. */
 function elementsOf(controls: readonly Control[], slot: Slot): { value: unknown; choice: string | undefined }[] {
-    const [stored, choices, type] = [slot.get(), textsIn(controls), elementTypeOf(slot)];
-    return Array.isArray(stored) ? Array.from(stored, (value: unknown) => ({ value, choice: choiceFor(value, choices, type, slot.format) })) : [];
+    const stored = slot.get();
+    const choices = textsIn(controls);
+    const type = elementTypeOf(slot);
+    return Array.isArray(stored) ? Array.from(stored,
+        (value: unknown) => ({ value, choice: choiceFor(value, choices, type, slot.format) })) : [];
 }
 
 /** Converts the texts of choices to the type of a list's elements. */
@@ -311,7 +321,8 @@ export function parse(controls: readonly Control[], control: Control, slot: Slot
 
 /** Returns what is stored for one of the choices of some controls, or with an empty text for none. */
 export const parseChoice = (text: string, controls: readonly Control[], control: Control, slot: Slot): Parsed =>
-    (text.trim() !== "" && kindOf(control, slot).type === "boolean" ? parseBoolean(text, textsIn(controls)) : parseText(text, control, slot));
+    (text.trim() !== "" && kindOf(control, slot).type === "boolean"
+        ? parseBoolean(text, textsIn(controls)) : parseText(text, control, slot));
 
 /** Returns a time in the user's zone, as `datetime-local` has it. */
 const localText = (time: Date) => new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON().replace(/^\+0|(:00)?\.\d+Z$/g, "");
@@ -331,7 +342,8 @@ export function parseValue(value: unknown, control: Control | undefined, slot: S
         return parseList(value ?? [], slot);
     }
     if (value instanceof Date) {
-        const [start, end] = new Map<unknown, number[]>([["date", [0, 10]], ["month", [0, 7]], ["time", [11]], ["datetime", [0]]]).get(slot.format) ?? [];
+        const [start, end] = new Map<unknown,
+            number[]>([["date", [0, 10]], ["month", [0, 7]], ["time", [11]], ["datetime", [0]]]).get(slot.format) ?? [];
         return { value: start === undefined ? value.toJSON() : localText(value).slice(start, end) };
     }
     if (typeof value === "number") {
@@ -415,7 +427,8 @@ export function show(controls: readonly Control[], slot: Slot): void {
     for (const control of controls) {
         const text = (isChoice(control) ? choice : undefined) ?? textOf(control, slot);
         if (control.type === "checkbox" || control.type === "radio") {
-            (control as HTMLInputElement).checked = control.type === "radio" || storesItsValue(slot) ? control.value === text : value === true;
+            (control as HTMLInputElement).checked = control.type === "radio" || storesItsValue(slot)
+                ? control.value === text : value === true;
         } else if (control.value !== text || control.validity.badInput || isSelect(control) && control.selectedIndex < 0) {
             control.value = text;
         }

@@ -3,6 +3,8 @@
 import { acceptClick } from "./clicks.js";
 import { addLook } from "./look.js";
 
+export const DIALOG = "dialog, [role=dialog], [role=alertdialog]";
+
 export function button(label: string, action: (pressed: HTMLElement) => void): HTMLElement {
     const element = Object.assign(document.createElement("button"), { type: "button", textContent: label });
     element.addEventListener("click", (event) => acceptClick(event, element) && action(element));
