@@ -40,6 +40,7 @@ class LeavingFormsIT extends OrderForms {
                     back: () => bind(container),
                     merge: () => edited.merge(),
                     close: () => edited.close(),
+                    discard: () => edited.close({ discard: true }),
                     dismiss: () => statusStore(edited).get().returnedValues[0].dismiss(),
                 };
                 window.edited ??= container;
@@ -54,7 +55,7 @@ class LeavingFormsIT extends OrderForms {
             disconnect, 12,  draft,          true
             disconnect, 12,  unbind,         true
             disconnect, 12,  unbind connect, false
-            disconnect, 12,  unbind close,   false
+            disconnect, 12,  unbind discard, false
             draft,      12,  unbind,         true
             draft,      12,  back merge,     false
             draft,      12,  back close,     false
