@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 
 /** The running application {@code e2e/articles}, and what users do in its pages. */
 record Articles(ChildProcess process, String address) implements AutoCloseable {
+    static final Path JAR = Path.of(System.getProperty("thalweg.root"), "e2e/articles/target/articles.jar");
     static final String STARTED = "document.querySelector('.ProseMirror')?.editor !== undefined"
             + " && document.querySelector('thalweg-document')?.container?.connectionState === 'connected'";
     static final String COUNT_SOCKETS = """
@@ -37,17 +38,25 @@ record Articles(ChildProcess process, String address) implements AutoCloseable {
 
     /** Starts one of the applications in the jar. */
     static Articles start(String main, int port, String... properties) throws Exception {
+        return start(JAR, main, port, properties);
+    }
+
+    static Articles start(Path jar, String main, int port, String... properties) throws Exception {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
         Path project = Samples.install("e2e/articles");
         List<String> arguments = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-Dloader.main=" + main, "-cp", project.resolve("target/articles.jar").toString(),
+                "-Dloader.main=" + main, "-cp", jar.toString(),
                 "org.springframework.boot.loader.launch.PropertiesLauncher", "--server.port=" + port,
                 "--spring.web.resources.static-locations=" + project.resolve("node_modules").toUri()));
         arguments.addAll(List.of(properties));
         ChildProcess process = ProcessCommand.java(arguments).limit(Duration.ofMinutes(20)).start();
         process.awaitLine("Ready");
         return new Articles(process, "http://127.0.0.1:" + port + "/press");
+    }
+
+    int port() {
+        return URI.create(address).getPort();
     }
 
     String get(String path) {
