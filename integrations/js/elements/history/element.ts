@@ -126,6 +126,8 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         page.addEventListener("visibilitychange", resume, { signal: listening.signal });
         return all(
             ...(["changed", "saved", "connected"] as const).map((event) => container.on(event, edited)),
+            container.on("connected", () => this.querySelectorAll<HTMLElement>(".thalweg-error")
+                .forEach((error) => error.textContent === this.texts.reasonOffline && setText(error, ""))),
             container.on("attached", () => this.#start()),
             container.on("connectionStateChanged", this.update),
             container.onReadOnlyChanged(this.update),
