@@ -33,10 +33,25 @@ function show(target) {
   hold(target);
 }
 
+// A parameter such as table=stations has the name of the section with that document.
+function showShared(earlier) {
+  const before = new URLSearchParams(earlier.slice(1));
+  const [section] = [...new URLSearchParams(location.hash.slice(1))]
+    .flatMap(([key, name]) => (name && name !== before.get(key) && document.getElementById(key)) || []);
+  if (section) {
+    // At once, because the panel may reload the page, which then keeps this position.
+    section.scrollIntoView({ behavior: "instant" });
+    show(section);
+  }
+}
+
 const linked = document.getElementById(location.hash.slice(1));
 if (linked) {
   show(linked);
+} else if (performance.getEntriesByType("navigation")[0]?.type === "navigate") {
+  showShared("");
 }
+addEventListener("hashchange", ({ oldURL }) => showShared(new URL(oldURL).hash));
 
 addEventListener("click", (event) => {
   const link = event.target.closest?.('a[href^="#"]');

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -109,6 +110,19 @@ class PresencePanelIT {
         there.close();
         assertThat(boat(here, far)).hasCount(0);
         assertThat(panel(here).locator("[data-news=left]").first()).isVisible();
+    }
+
+    @Tag("slow")
+    @Test
+    void anAddressThatIsPastedIntoTheOpenPageOpensItsField() {
+        Page owner = browser.visit(browser.server().address("/local.html#field=pasted"),
+                new Browser.NewContextOptions());
+        assertThat(panel(owner)).isInViewport();
+        Page page = browser.visit(browser.server().address("/local.html"), new Browser.NewContextOptions());
+        peer(page);
+        page.evaluate("address => { scrollTo(0, 0); location.href = address; }", owner.url());
+        assertThat(boat(page, peer(owner))).hasCount(1);
+        assertThat(panel(page)).isInViewport();
     }
 
     private static Locator panel(Page page) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 
@@ -169,6 +170,22 @@ class TablePanelIT {
         assertThat(row(far, "spillway")).hasCount(0);
         sameDigest(a, far);
         assertThat(far).hasAttribute("data-pending", "0");
+    }
+
+    @Tag("slow")
+    @Test
+    void anAddressThatIsPastedIntoTheOpenPageOpensItsTable() {
+        Page owner = browser.visit(browser.server().address("/local.html"), STILL);
+        state(owner, "alike");
+        panel(owner).locator("[data-control=share]").click();
+        row(copy(owner, "a"), "spillway").locator("[data-action=delete]").click();
+        Page page = browser.visit(browser.server().address("/local.html"), STILL);
+        state(page, "alike");
+        page.evaluate("address => { scrollTo(0, 0); location.href = address; }", owner.url());
+        assertThat(panel(page)).hasAttribute("data-table", panel(owner).getAttribute("data-table"));
+        assertThat(panel(page)).isInViewport();
+        state(page, "alike");
+        sameDigest(copy(owner, "a"), copy(page, "a"));
     }
 
     private static Locator panel(Page page) {

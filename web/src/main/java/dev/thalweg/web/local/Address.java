@@ -1,6 +1,8 @@
 package dev.thalweg.web.local;
 
 import org.teavm.jso.JSBody;
+import org.teavm.jso.JSFunctor;
+import org.teavm.jso.JSObject;
 
 /**
  * Reads and changes the parameters in the fragment of the page's address, such as {@code #text=notes&table=stations}.
@@ -52,6 +54,16 @@ public final class Address {
             history.replaceState(history.state, '', '#' + words);
             """)
     public static native void remove(String name);
+
+    /** Is called after a change of the fragment. */
+    @JSFunctor
+    public interface Listener extends JSObject {
+        void changed();
+    }
+
+    /** Adds a listener for the changes that the user or {@link #visit} makes. */
+    @JSBody(params = "listener", script = "addEventListener('hashchange', function() { listener(); });")
+    public static native void onChange(Listener listener);
 
     /** Reloads the page. */
     @JSBody(script = "location.reload();")

@@ -16,6 +16,8 @@ public final class Sharing {
     private final Runnable join;
     private final El button = El.button("Share by address", this::press).attr("data-control", "share");
     private final El said = El.of("output", "shared");
+    /* The value of the parameter for the document that the panel shows. */
+    private String shown;
 
     /**
      * Creates a button for a document that is not shared yet, unless the address contains its name.
@@ -28,6 +30,7 @@ public final class Sharing {
         this.key = key;
         this.name = name;
         this.join = join;
+        shown = Address.get(key);
     }
 
     /** Returns the button and its message. */
@@ -35,8 +38,13 @@ public final class Sharing {
         return El.of("span", "sharing", button, said);
     }
 
-    /** Connects the document if the address contains its name. */
+    /** Connects the document if the address contains its name. Reloads the page when it gets another name. */
     public void begin() {
+        Address.onChange(() -> {
+            if (!Address.get(key).equals(shown)) {
+                Address.reload();
+            }
+        });
         if (isShared()) {
             join();
         }
@@ -54,7 +62,8 @@ public final class Sharing {
 
     private void press() {
         if (!isShared()) {
-            Address.put(key, name.get());
+            shown = name.get();
+            Address.put(key, shown);
             join();
         }
         copyAddress(copied -> said.text(copied ? "The address is copied. Everyone who opens it joins."

@@ -93,7 +93,7 @@ public final class Editors {
         place.only(List.of(El.of("div", "margin", name, reach), El.of("div", "copies", a.el(), b.el()), status))
                 .attr("data-state", "loading");
         sharing.begin();
-        onAddressChange(() -> {
+        Address.onChange(() -> {
             if (!nameInAddress().equals(text)) {
                 Address.reload();
             }
@@ -208,9 +208,6 @@ public final class Editors {
     private interface Handler extends JSObject {
         void handle();
     }
-
-    @JSBody(params = "handler", script = "addEventListener('hashchange', function() { handler(); });")
-    private static native void onAddressChange(Handler handler);
 
     @JSBody(params = "handler", script = "addEventListener('pagehide', function() { handler(); });")
     private static native void onPageHide(Handler handler);
