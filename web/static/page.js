@@ -4,20 +4,21 @@ import { building, mount, serverAddress } from "./thalweg-demo.js";
 const query = new URLSearchParams(location.search);
 
 const fragment = () => new URLSearchParams(location.hash.slice(1));
+const say = (text) => (document.querySelector("[data-rig] .stamp").textContent = text);
 
 mount(document.querySelector("[data-mount]"), {
   structures: [],
   server: query.get("server") ?? "",
   document: fragment().get("doc") ?? "",
-  latency: Number(query.get("latency") ?? 300),
+  latency: query.get("latency"),
   loopback: query.has("loopback"),
-  clients: Number(query.get("clients") ?? 2),
+  clients: query.get("clients"),
+  target: query.get("target"),
   embedded: false,
-}).then(() => {
+}, undefined, say).then(() => {
   [...document.querySelectorAll("[data-rig] [data-tab]")].find(({ dataset }) => dataset.tab === query.get("tab"))?.click();
 }).catch((error) => {
-  const stamp = document.querySelector("[data-rig] .stamp");
-  stamp.textContent = error.message;
+  say(error.message);
   console.error(error);
 });
 

@@ -2,22 +2,29 @@
 
 const base = new URL("./", import.meta.url);
 const programs = new Map();
+const STRUCTURES = ["map", "text", "counter", "pn-counter", "or-map", "claims", "directory", "cell", "registers", "queue", "tasks",
+  "pact-map", "g-counter", "g-set", "2p-set", "or-set", "tree", "matrix"];
+const COMPILING = "This program is still being compiled. The demo will appear here when it is ready.";
 
 /**
  * Loads a demo program once for the page: the larger one only if the structures need it. prefer is "wasm-gc", "js", or empty to
- * choose automatically.
+ * choose automatically. waiting receives a message for the user while ./demo is compiling the program.
  */
-export function load(prefer = "", structures = []) {
+export function load(prefer = "", structures = [], waiting = () => {}) {
   const name = structures.includes("tree") || structures.includes("matrix") ? "full" : "thalweg";
   if (!programs.has(name)) {
     performance.mark("thalweg-asked");
-    programs.set(name, start(prefer, name).catch((cause) => {
+    const listeners = [];
+    const program = start(prefer, name, () => listeners.forEach((listener) => listener(COMPILING))).catch((cause) => {
       // The next demo retries: the network may be available again.
       programs.delete(name);
       throw missing(cause);
-    }));
+    });
+    programs.set(name, { program, listeners });
   }
-  return programs.get(name);
+  const { program, listeners } = programs.get(name);
+  listeners.push(waiting);
+  return program.finally(() => listeners.splice(listeners.indexOf(waiting), 1));
 }
 
 /**
@@ -80,9 +87,24 @@ function hasWasmGc() {
 }
 
 /** Starts a demo in an element and returns a function that stops it. web/README.md describes the performance marks. */
-export async function mount(place, options = {}, tell = () => {}) {
-  const checked = { ...options, server: serverAddress(options.server) };
-  return show(await load(options.target, options.structures), place, checked, tell);
+export async function mount(place, options = {}, tell = () => {}, waiting) {
+  const checked = check(options);
+  return show(await load(options.target, options.structures, waiting), place, checked, tell);
+}
+
+/** Converts the texts among the options, and throws an error with a message for the user if one is invalid. */
+function check({ structures = [], server, latency, clients, target, ...others }) {
+  const require = (valid, name, value, wanted) => {
+    if (!valid) {
+      throw new Error(`${name} must be ${wanted}, was "${value}".`);
+    }
+  };
+  const [millis, count] = [Number(latency ?? 300), Number(clients ?? 2)];
+  structures.forEach((each) => require(STRUCTURES.includes(each), "structure", each, `one of ${STRUCTURES.join(", ")}`));
+  require(millis >= 0 && millis <= 2000, "latency", latency, "a number of milliseconds from 0 to 2000");
+  require(count === 2 || count === 3, "clients", clients, "2 or 3");
+  require(!target || target === "js" || target === "wasm-gc", "target", target, "js or wasm-gc");
+  return { ...others, structures, server: serverAddress(server), latency: millis, clients: count, target };
 }
 
 function show({ exports, target, file, began }, place, options, tell) {
@@ -137,9 +159,9 @@ function optionsOf(element) {
     structures: words("structure"),
     server: element.getAttribute("server") ?? "",
     document: (element.getAttribute("document") ?? "").trim(),
-    latency: Number(element.getAttribute("latency") ?? 300),
+    latency: element.getAttribute("latency"),
     loopback: element.hasAttribute("loopback"),
-    clients: Number(element.getAttribute("clients") ?? 2),
+    clients: element.getAttribute("clients"),
     target: element.getAttribute("target") ?? "",
     embedded: true,
   };
@@ -261,15 +283,15 @@ class ThalwegDemo extends HTMLElement {
   }
 
   async #start(run) {
-    const options = JSON.parse(run.options);
     const tell = (name, detail) => {
       this.#document = detail.document;
       this.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
     };
     this.#wait();
     try {
-      options.server = serverAddress(options.server);
-      const [program, sheet] = await Promise.all([load(options.target, options.structures), loadStyles()]);
+      const options = check(JSON.parse(run.options));
+      const waiting = (text) => run === this.#shown && this.#wait(text);
+      const [program, sheet] = await Promise.all([load(options.target, options.structures, waiting), loadStyles()]);
       if (run !== this.#shown) {
         return;
       }
@@ -284,9 +306,9 @@ class ThalwegDemo extends HTMLElement {
     }
   }
 
-  #wait() {
+  #wait(text = "Loading the demo …") {
     const several = optionsOf(this).structures.length !== 1;
-    this.#say(several ? "waiting several" : "waiting", "status", "Loading the demo …");
+    this.#say(several ? "waiting several" : "waiting", "status", text);
   }
 
   #say(state, role, text) {

@@ -2,6 +2,8 @@ package dev.thalweg.web;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Platform;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.web.dom.El;
 import dev.thalweg.web.platform.BrowserPlatform;
 import dev.thalweg.web.platform.BrowserStorage;
@@ -9,6 +11,8 @@ import dev.thalweg.web.rig.Demo;
 import dev.thalweg.web.rig.DemoOptions;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSFunctor;
@@ -21,6 +25,9 @@ public final class Main {
      * other target.
      */
     private static final String PICKED = "thalweg-sheet";
+
+    /** The start of the session storage keys of {@link #visitor}. The id of the document follows. */
+    private static final String VISITOR = "thalweg-demo-visitor/";
 
     private static final Map<Integer, Demo> DEMOS = new HashMap<>();
     private static int made;
@@ -54,10 +61,28 @@ public final class Main {
         }
         int id = ++made;
         String picked = read.embedded() ? null : BrowserStorage.get(PICKED);
-        DEMOS.put(id, new Demo(read, BrowserPlatform.create(), El.existing(host), picked, new Demo.Page() {
+        Platform platform = BrowserPlatform.create();
+        String visitor = read.document().isEmpty() ? "" : visitor(read.document(), platform);
+        DEMOS.put(id, new Demo(read, platform, El.existing(host), picked, new Demo.Page() {
+            @Override
+            public String visitor() {
+                return visitor;
+            }
+
+            @Override
+            public void openStore(Consumer<@Nullable DeviceStore> then) {
+                if (read.embedded() && read.document().isEmpty()) {
+                    // The next page will have another document.
+                    then.accept(null);
+                } else {
+                    DemoStore.open(then);
+                }
+            }
+
             @Override
             public void opened(String documentId) {
                 if (!read.embedded() && !read.loopback()) {
+                    BrowserStorage.put(VISITOR + documentId, visitor);
                     address("doc=" + documentId);
                 }
             }
@@ -76,6 +101,14 @@ public final class Main {
             }
         }));
         return id;
+    }
+
+    /* A tab gets a number for each document that it has not created, and has the same one after a reload. */
+    private static String visitor(String documentId, Platform platform) {
+        String known = BrowserStorage.get(VISITOR + documentId);
+        String visitor = known != null ? known : " " + (1_000 + (int) (platform.ids().fraction() * 9_000));
+        BrowserStorage.put(VISITOR + documentId, visitor);
+        return visitor;
     }
 
     /** Stops a demo. */

@@ -23,7 +23,7 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
-/** A connection to a store in IndexedDB, which all pages of an origin can use at the same time. */
+/** A connection to a store in IndexedDB, which all pages of an origin can use at the same time. Not API. */
 /*
  * A client announces each write on a BroadcastChannel, with the key of the document. An empty message says that the
  * store is being cleared.
@@ -32,7 +32,7 @@ import org.teavm.jso.JSObject;
  * which is synchronous, and the next client that has the text open moves them to the database. For a service document, it
  * puts the appends there that it has started, and any client repeats them. Their expected versions make that harmless.
  */
-final class DatabaseStore extends DeviceStore {
+public final class DatabaseStore extends DeviceStore {
     private static final int PATIENCE_MILLIS = 200;
     private static final int FIRST_VERSION = 1_000_000_000;
     /* The byte 255, which UTF-8 lacks. */
@@ -102,7 +102,7 @@ final class DatabaseStore extends DeviceStore {
     }
 
     /** Connects to a database, which is created if it does not exist. */
-    static void open(String name, Outcome<DatabaseStore> outcome) {
+    public static void open(String name, Outcome<DatabaseStore> outcome) {
         BrowserJournal.open(name,
                 Outcome.then(outcome, journal -> outcome.succeeded(new DatabaseStore(journal, name))));
     }

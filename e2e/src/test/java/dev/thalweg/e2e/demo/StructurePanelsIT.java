@@ -189,7 +189,7 @@ class StructurePanelsIT {
 
     @Test
     @Tag("slow")
-    void directoryDeletesConcurrentWritesWithTheFolder() {
+    void directoryKeepsAFolderWhoseDeletionHasMissedAWrite() {
         Map<String, String> seed = Map.of("upper-reach", "12", "middle-reach", "7", "estuary", "20");
         demo.pick("directory");
         demo.converges(seed);
@@ -202,11 +202,14 @@ class StructurePanelsIT {
         demo.converges(Map.of("estuary", "0"));
 
         demo.race();
-        Snapshot raced = demo.convergesWithResult("A and B edited");
-        String book = said(raced, "A and B edited (\\S+) concurrently");
+        Snapshot written = demo.shows(shown -> assertThat(shown.log())
+                .anyMatch(line -> line.matches(".*soundings = (18|11|5) · B")));
+        String book = String.join("\n", written.log()).replaceFirst("(?s).*?set /([a-z-]+)/soundings.*", "$1");
+        Snapshot raced = demo.converges();
         // The deletion is returned if it reaches the service second.
         boolean deleted = raced.log().stream().anyMatch(line -> line.endsWith("delete folder /" + book + " · A"));
         assertThat(raced.value("a", book).equals("no book")).isEqualTo(deleted);
+        assertThat(raced.client("a").row(book).note().startsWith("returned: ")).isEqualTo(!deleted);
         assertThat(raced.log())
                 .anyMatch(line -> line.contains("set /" + book + "/soundings = ") && line.endsWith(" · B"));
         assertThat(raced.rule()).contains("goes back to its author");

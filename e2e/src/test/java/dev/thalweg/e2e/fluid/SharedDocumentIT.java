@@ -47,7 +47,9 @@ class SharedDocumentIT {
         other.pick("counter");
         demo.pick("counter");
         other.converges(Map.of("sandbags-placed", "120"));
-        audience(demo, "A on another page", "B on another page");
+        String visitor = second.locator("[data-mount]").getAttribute("data-visitor");
+        audience(demo, "A" + visitor, "B" + visitor);
+        audience(other, "A on another page", "B on another page");
 
         demo.client("a").row("sandbags-placed").increment();
         other.client("b").row("sandbags-placed").increment();
@@ -60,7 +62,7 @@ class SharedDocumentIT {
         Snapshot there = other.converges(Map.of("sandbags-placed", "138"));
         assertThat(there.digests()).isEqualTo(here.digests());
         assertThat(here.log()).anyMatch(line -> line.endsWith("+5 · A"))
-                .anyMatch(line -> line.endsWith("+5 · A on another page"));
+                .anyMatch(line -> line.endsWith("+5 · A" + visitor));
 
         second.context().close();
         demo.shows(shown -> assertThat(demo.root().locator("[data-note='audience']").innerText())

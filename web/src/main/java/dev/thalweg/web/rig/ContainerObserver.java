@@ -3,9 +3,12 @@ package dev.thalweg.web.rig;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.ChannelEvent;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.DocumentMessage;
+import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.web.link.LinkObserver;
 import dev.thalweg.web.sheet.BoundPanel;
@@ -14,10 +17,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Observes containers, DDSes and links, updates the op log and reports problems to the user. */
 final class ContainerObserver {
+    private static final int DEFERRED = 429;
+
     private final DemoModel model;
     private final ClientNames names;
     private final Map<String, Panel<?>> paths = new HashMap<>();
@@ -46,7 +52,27 @@ final class ContainerObserver {
             });
         }
         container.subscribe(event -> heard(replica, caused, event));
+        container.onRejectedEdit(rejected -> {
+            rejected.edits().forEach(edit -> inPanel(replica, edit,
+                    (panel, operation) -> panel.note(operation, "returned: " + rejected.reason())));
+            model.showMessage("An edit of " + replica.name() + " was returned: " + rejected.reason() + ".");
+        });
+        container.unsentEdits().forEach(edit -> inPanel(replica, edit, BoundPanel::restored));
         named(container.clientId(), replica.name());
+    }
+
+    /** Reports an edit from a replica's store that will never be sent. */
+    void notSent(Replica replica, UnsentEdit edit) {
+        inPanel(replica, edit, (panel, operation) -> panel.note(operation, BoundPanel.NOT_SENT));
+        model.showMessage("An edit of " + replica.name() + " was not sent: " + edit.reason() + ".");
+    }
+
+    private void inPanel(Replica replica, UnsentEdit edit, BiConsumer<BoundPanel<?>, JsonObject> action) {
+        Panel<?> panel = paths.get(edit.path());
+        BoundPanel<?> boundPanel = panel == null ? null : replica.boundPanel(panel);
+        if (boundPanel != null && edit.operation() instanceof JsonObject operation) {
+            action.accept(boundPanel, operation);
+        }
     }
 
     /** Returns an observer for the link of a replica. */
@@ -88,8 +114,7 @@ final class ContainerObserver {
             case ContainerEvent.Sequenced sequenced -> judge(sequenced.message().sequenceNumber(), caused);
             case ContainerEvent.ChannelQuarantined quarantined -> model.showMessage(
                     replica.name() + " no longer updates " + quarantined.channelId() + ": " + quarantined.reason());
-            case ContainerEvent.Nacked nacked -> model
-                    .showMessage("An operation of " + replica.name() + " was rejected: " + nacked.nack().message());
+            case ContainerEvent.Nacked nacked -> nacked(replica, nacked.nack());
             case ContainerEvent.Closed closed -> closed(replica, closed.failure());
             case ContainerEvent.ListenerFailed failed -> throw failed.failure();
             case ContainerEvent.Dirty dirty -> model.changed();
@@ -110,7 +135,17 @@ final class ContainerObserver {
         }
     }
 
+    /* A deferred operation is sent again or returned. */
+    private void nacked(Replica replica, Nack nack) {
+        if (nack.code() != DEFERRED) {
+            model.showMessage("An operation of " + replica.name() + " was rejected: " + nack.message());
+        }
+    }
+
     private void connection(Replica replica, ContainerEvent.ConnectionChanged connection) {
+        if (connection.state() == ConnectionState.CONNECTED) {
+            replica.boundPanels().forEach(BoundPanel::resubmitted);
+        }
         if (connection.state() == ConnectionState.CONNECTED && replica.connectionOpened()) {
             model.showMessage("The server responds to " + replica.name() + " again.");
         }

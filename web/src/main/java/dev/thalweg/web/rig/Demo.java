@@ -3,16 +3,24 @@ package dev.thalweg.web.rig;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.web.dom.El;
 import dev.thalweg.web.sheet.Panel;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A demo in an element of a page: the model and its view. */
 public final class Demo {
     private final DemoModel model;
 
-    /** Receives the events of a demo. */
+    /** Receives the events of a demo, and provides what outlasts a reload. */
     public interface Page {
+        /** Returns what follows the letters of the clients in the names of their users. It tells visitors apart. */
+        String visitor();
+
+        /** Provides the store for a document of a server, or null if the demo is to use one in memory. */
+        void openStore(Consumer<@Nullable DeviceStore> then);
+
         /** The document has an id. */
         void opened(String documentId);
 
@@ -38,11 +46,12 @@ public final class Demo {
             }
         }
         // The new document is created before the service responds, so that its rows appear immediately.
-        find(options, platform);
+        find(options, platform, page);
         if (options.document().isEmpty()) {
             model.draft();
         }
         bridge.view = new DemoView(model, host, platform.timers(), page::emit);
+        host.attr("data-visitor", page.visitor());
     }
 
     /** Stops the demo. */
@@ -51,16 +60,17 @@ public final class Demo {
     }
 
     /* Uses the service in the options, otherwise the one that served the page, otherwise one inside the page. */
-    private void find(DemoOptions options, Platform platform) {
+    private void find(DemoOptions options, Platform platform, Page page) {
         if (options.loopback()) {
             model.begin(new LoopbackDemoService(platform, "no server: ordering in this page"));
             return;
         }
         String address = options.service();
-        new DemoTokens(platform.http(), address, "A").grant(options.document(), new Outcome<>() {
+        new DemoTokens(platform.http(), address, "A" + page.visitor()).grant(options.document(), new Outcome<>() {
             @Override
             public void succeeded(DemoTokens.Grant grant) {
-                model.begin(new ServerDemoService(platform, address, grant));
+                page.openStore(
+                        store -> model.begin(new ServerDemoService(platform, address, grant, page.visitor(), store)));
             }
 
             @Override

@@ -1,6 +1,7 @@
 package dev.thalweg.web.rig;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.web.link.Link;
@@ -12,6 +13,7 @@ import dev.thalweg.web.sheet.Race;
 import dev.thalweg.web.sheet.Side;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /*
@@ -27,6 +29,7 @@ final class DemoModel {
     private static final List<String> NAMES = List.of("A", "B", "C");
     private static final List<String> IDS = List.of("a", "b", "c");
     private static final double REDELIVERY_MILLIS = 60;
+    private static final double POLL_MILLIS = 50;
 
     /** Receives the events of the model. */
     interface Listener {
@@ -283,16 +286,18 @@ final class DemoModel {
                 container.connect();
             }
             showMessage("Link of " + replica.name() + " restored: it catches up, then resubmits its pending edits.");
+            loader.resume(replica);
         } else {
             replica.link().cut();
-            showMessage("Link of " + replica.name() + " cut: you can still edit, nothing is lost.");
+            showMessage("Link of " + replica.name()
+                    + " cut: you can still edit. A reload keeps edits, but not requests such as claims.");
         }
     }
 
     /** Reloads a client from its store, which needs no link. */
     void reload(Replica replica) {
         if (demoService != null && replica.stored != null) {
-            showMessage(replica.name() + " reloaded from its store, with " + replica.pending() + " pending.");
+            showMessage(replica.name() + " reloaded from its store.");
             loader.reload(demoService, replica);
         }
     }
@@ -370,6 +375,31 @@ final class DemoModel {
     void showMessage(String what) {
         message = what;
         changed();
+    }
+
+    /** Shows what has failed, and why. */
+    void showFailure(String what, Failure failure) {
+        // Without a response, the message is that of the browser's fetch.
+        boolean unreached = failure.code() == 0 && failure.retryable();
+        showMessage(what + ": " + (unreached ? "the server does not respond." : failure.message()));
+    }
+
+    /** Runs a task later, unless the demo is stopped by then. */
+    void after(double millis, Runnable task) {
+        platform.timers().schedule(millis, () -> {
+            if (!stopped) {
+                task.run();
+            }
+        });
+    }
+
+    /** Runs a task as soon as a condition holds, but never in the middle of a container's event. */
+    void when(BooleanSupplier condition, Runnable task) {
+        if (condition.getAsBoolean()) {
+            task.run();
+        } else {
+            after(POLL_MILLIS, () -> when(condition, task));
+        }
     }
 
     private @Nullable Client present(String clientId) {

@@ -1,8 +1,10 @@
 package dev.thalweg.web.rig;
 
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.web.link.Link;
 import dev.thalweg.web.link.LinkObserver;
+import org.jspecify.annotations.Nullable;
 
 /** The service that orders and stores the documents of a demo: a server, or one inside the page. */
 interface DemoService {
@@ -20,6 +22,11 @@ interface DemoService {
 
     /** Returns the address of the server, or an empty text for a service inside the page. */
     String address();
+
+    /** Returns the store that outlasts the page, or null if there is none. */
+    default @Nullable DeviceStore store() {
+        return null;
+    }
 
     /** Whether Fluid's own development client can connect to this service. */
     default boolean supportsFluidClient() {

@@ -32,7 +32,7 @@ public final class DemoTokens implements TokenProvider {
      * Creates a token provider.
      *
      * @param address the address of the service
-     * @param name the name of the user, which others will see
+     * @param name the name of the user, which others will see. It also determines the id
      */
     public DemoTokens(Http http, String address, String name) {
         this.http = http;
@@ -65,7 +65,8 @@ public final class DemoTokens implements TokenProvider {
      * @param documentId the document, or an empty text for one that is yet to be created
      */
     public void grant(String documentId, Outcome<Grant> outcome) {
-        String body = JsonObject.builder().put("document", documentId).put("name", name).build().toJson();
+        String body = JsonObject.builder().put("document", documentId).put("name", name).put("fixedId", true)
+                .build().toJson();
         http.send(new Http.Request("POST", address + PATH, Map.of("Content-Type", "application/json"), body),
                 Outcome.then(outcome, response -> {
                     if (!response.ok()) {

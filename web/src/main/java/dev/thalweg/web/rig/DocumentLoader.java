@@ -9,18 +9,22 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.replication.internal.DeviceStore;
+import dev.thalweg.replication.internal.StoreUser;
 import dev.thalweg.web.link.Link;
 import dev.thalweg.web.link.LinkObserver;
 import dev.thalweg.web.sheet.BoundPanel;
 import dev.thalweg.web.sheet.Panel;
 import dev.thalweg.web.sheet.Panels;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -30,8 +34,13 @@ import java.util.function.Consumer;
 final class DocumentLoader {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
-    /* A store of the demo holds one document of one service. */
-    private static final ServiceEndpoint STORED_AT = new ServiceEndpoint("demo", "demo", "demo", "demo");
+    /* Ignores what the store has of a document. */
+    private static final StoreUser WITHOUT_COPIES = new StoreUser() {
+        @Override
+        public boolean owns(JsonObject owner) {
+            return false;
+        }
+    };
 
     private final DemoModel model;
     private final Platform platform;
@@ -39,6 +48,8 @@ final class DocumentLoader {
     private final DeferredService sought = new DeferredService();
     private List<BoundPanel<?>> bare = List.of();
     private final List<Replica> waiting = new ArrayList<>();
+    private final Map<Replica, Runnable> interrupted = new HashMap<>();
+    private final DeviceStore memory;
     private boolean available;
     private boolean stopped;
 
@@ -46,6 +57,7 @@ final class DocumentLoader {
         this.model = model;
         this.platform = platform;
         this.observer = observer;
+        memory = new DeviceStore(new MemoryJournal(), "the page", platform.ids(), new ArrayList<>());
     }
 
     /** Ignores all results from now on. */
@@ -98,7 +110,8 @@ final class DocumentLoader {
             public void succeeded(String id) {
                 if (!stopped) {
                     model.opened(id);
-                    open(services(sought), first, newStore(), loaded -> loaded.succeeded(container), Outcome.ignored());
+                    open(at, services(sought), first, WITHOUT_COPIES, loaded -> loaded.succeeded(container),
+                            Outcome.ignored());
                     available(at);
                 }
             }
@@ -111,7 +124,7 @@ final class DocumentLoader {
                     available(at);
                     load(at, first);
                 } else {
-                    model.showMessage("The document could not be created: " + failure.message());
+                    model.showFailure("The document could not be created", failure);
                 }
             }
         });
@@ -126,41 +139,65 @@ final class DocumentLoader {
 
     /** Closes a client as a page does that is reloaded, and opens the document from the client's store. */
     void reload(DemoService at, Replica replica) {
-        DeviceStore store = replica.store;
         StoredContainer stored = replica.stored;
-        if (store != null && stored != null) {
+        if (stored != null) {
             replica.dispose();
-            stored.whenClosed(() -> load(at, replica, store));
+            stored.whenClosed(() -> load(at, replica));
         }
     }
 
-    private DeviceStore newStore() {
-        return new DeviceStore(new MemoryJournal(), "the page", platform.ids(), new ArrayList<>());
+    /** Closes a client that has no pending edits, and loads the document from the service. */
+    void reloadFromService(DemoService at, Replica replica) {
+        replica.dispose();
+        load(at, replica, WITHOUT_COPIES);
     }
 
-    private void open(ContainerServices services, Replica replica, DeviceStore store,
+    /** Repeats the load of a client if its cut link has made that fail. */
+    void resume(Replica replica) {
+        Runnable load = interrupted.remove(replica);
+        if (load != null) {
+            load.run();
+        }
+    }
+
+    private void open(DemoService at, ContainerServices services, Replica replica, StoreUser user,
             Consumer<Outcome<Container>> online, Outcome<Container> outcome) {
-        StoredContainer.open(store, new DocumentUrl(STORED_AT, model.documentId()), services, schema(Panels.common()),
-                online, Outcome.then(outcome, stored -> {
-                    replica.store = store;
+        // The clients share the store, as if each had a tenant of its own.
+        String server = at.address().isEmpty() ? "page" : at.address();
+        DocumentUrl url = new DocumentUrl(new ServiceEndpoint(server, server, server, replica.id()),
+                model.documentId());
+        DeviceStore lasting = at.store();
+        StoredContainer.open(lasting == null ? memory : lasting, user, url, services, schema(Panels.common()), online,
+                Outcome.then(outcome, stored -> {
                     replica.stored = stored;
+                    outcome.succeeded(stored.container());
                     stored.onUnsentEdit((edit, received) -> {
-                        model.showMessage("An edit of " + replica.name() + " was not sent: " + edit.reason() + ".");
+                        observer.notSent(replica, edit);
                         received.succeeded(true);
                     });
-                    outcome.succeeded(stored.container());
+                    followReplacements(replica, stored.container());
                 }));
     }
 
-    /** Loads the document from the service into a replica. */
-    void load(DemoService at, Replica replica) {
-        load(at, replica, newStore());
+    /* The store needs a new container, for example if the previous page has sent an edit that is still pending here. */
+    private void followReplacements(Replica replica, Container container) {
+        if (!container.disposed()) {
+            container.replaceWhenOutdated(replacement -> {
+                adopt(replica, replacement.container());
+                followReplacements(replica, replacement.container());
+            });
+        }
     }
 
-    private void load(DemoService at, Replica replica, DeviceStore store) {
+    /** Loads the document into a replica: from its store if that has it, and otherwise from the service. */
+    void load(DemoService at, Replica replica) {
+        load(at, replica, StoreUser.ANY);
+    }
+
+    private void load(DemoService at, Replica replica, StoreUser user) {
         boolean exists = available;
         ContainerServices services = services(service(at, replica));
-        open(services, replica, store,
+        open(at, services, replica, user,
                 loaded -> Container.load(services, model.documentId(), schema(Panels.common()), loaded),
                 new Outcome<>() {
                     @Override
@@ -182,8 +219,11 @@ final class DocumentLoader {
                         if (stopped) {
                             return;
                         }
-                        if (failure.code() != NOT_FOUND || exists) {
-                            model.showMessage(replica.name() + " could not load the document: " + failure.message());
+                        if (replica.link().isCut()) {
+                            interrupted.put(replica, () -> load(at, replica, user));
+                            model.showMessage(replica.name() + " loads the document when its link is restored.");
+                        } else if (failure.code() != NOT_FOUND || exists) {
+                            model.showFailure(replica.name() + " could not load the document", failure);
                         } else if (available) {
                             load(at, replica);
                         } else if (replica == model.replicas().get(0)) {

@@ -6,7 +6,6 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.StoredContainer;
 import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.web.link.Link;
 import dev.thalweg.web.sheet.BoundPanel;
 import dev.thalweg.web.sheet.Panel;
@@ -29,10 +28,7 @@ final class Replica {
     private final Link link;
     private final Participants participants;
     private @Nullable Container container;
-    /** What stands for the client's disk. */
-    @Nullable
-    DeviceStore store;
-    /** Keeps the container in that store; null until the document exists at a service. */
+    /** Keeps the container in a store; null until the document exists at a service. */
     @Nullable
     StoredContainer stored;
     private List<BoundPanel<?>> boundPanels = List.of();
@@ -150,8 +146,18 @@ final class Replica {
         return digest;
     }
 
+    /** Returns the number of operations that it has sent or will send, and that are not acknowledged. */
     int pending() {
-        return container == null ? 0 : container.pendingCount();
+        int count = container == null ? 0 : container.pendingCount();
+        for (BoundPanel<?> boundPanel : boundPanels) {
+            count -= boundPanel.withheldCount();
+        }
+        return Math.max(0, count);
+    }
+
+    /** Whether it is connected, and the service has all its edits. */
+    boolean isSaved() {
+        return container != null && !container.dirty() && reach() == DemoStatus.Reach.CONNECTED;
     }
 
     int sequenceNumber() {

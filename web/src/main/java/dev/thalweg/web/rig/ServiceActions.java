@@ -26,6 +26,7 @@ final class ServiceActions {
     private final DocumentLoader loader;
     private @Nullable SummaryReport summary;
     private boolean busy;
+    private boolean reloadWaits;
 
     ServiceActions(DemoModel model, Platform platform, DocumentLoader loader) {
         this.model = model;
@@ -56,12 +57,15 @@ final class ServiceActions {
             @Override
             public void succeeded(SummaryReport report) {
                 summary = report;
-                idle("Summary written: it contains everything up to " + LogEntry.mark(report.sequenceNumber()) + ".");
+                busy = false;
+                model.showMessage("Summary written: it contains everything up to "
+                        + LogEntry.mark(report.sequenceNumber()) + ".");
             }
 
             @Override
             public void failed(Failure failure) {
-                idle("The summary could not be written: " + failure.message());
+                busy = false;
+                model.showFailure("The summary could not be written", failure);
             }
         });
     }
@@ -72,18 +76,25 @@ final class ServiceActions {
         model.changed();
     }
 
-    /** Discards client B's state and loads it from the latest summary and the operations after it. */
+    /** Whether client B can be reloaded, and is not waiting for that already. */
+    boolean canReload() {
+        return !busy && !reloadWaits && model.replicas().get(1).container() != null;
+    }
+
+    /** Loads client B from the latest summary and the operations after it, as soon as the service has its edits. */
     void reloadFromSummary() {
         DemoService at = model.demoService();
         Replica replica = model.replicas().get(1);
-        if (at == null || busy || replica.container() == null) {
+        if (at == null || !canReload()) {
             return;
         }
-        int lost = replica.pending();
-        replica.dispose();
-        model.showMessage(lost == 0 ? "Client B reloads from the latest summary."
-                : "Client B reloads from the latest summary; " + lost + " pending edits are lost.");
-        loader.load(at, replica);
+        reloadWaits = true;
+        model.showMessage("The reload waits until B is connected and its edits are saved.");
+        model.when(replica::isSaved, () -> {
+            reloadWaits = false;
+            model.showMessage("Client B reloads from the latest summary.");
+            loader.reloadFromService(at, replica);
+        });
     }
 
     /** Asks the server to start a client in a Java process. */
@@ -105,7 +116,7 @@ final class ServiceActions {
 
                     @Override
                     public void failed(Failure failure) {
-                        model.showMessage("The server started no Java client: " + failure.message());
+                        model.showFailure("The server started no Java client", failure);
                     }
                 });
     }
@@ -151,10 +162,5 @@ final class ServiceActions {
             document.deltas(0, model.log().latest() + 1, Outcome.then(outcome, messages -> outcome
                     .succeeded(Trace.of(model.documentId(), stored.tree(), messages, model.replicas()))));
         }));
-    }
-
-    private void idle(String what) {
-        busy = false;
-        model.showMessage(what);
     }
 }

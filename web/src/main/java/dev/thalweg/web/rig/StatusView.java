@@ -38,7 +38,7 @@ final class StatusView {
 
             @Override
             public void failed(Failure failure) {
-                model.showMessage("The trace could not be created: " + failure.message());
+                model.showFailure("The trace could not be created", failure);
             }
         });
     }

@@ -9,6 +9,8 @@ import dev.thalweg.web.sheet.Panels;
 final class ToolsView {
     private final DemoModel model;
     private final FluidClientView stock;
+    private final LateRemoval lateRemoval;
+    private final El late;
     private final El redeliver;
     private final El summarize;
     private final El reload;
@@ -20,12 +22,14 @@ final class ToolsView {
     ToolsView(DemoModel model, FluidClientView stock) {
         this.model = model;
         this.stock = stock;
+        lateRemoval = new LateRemoval(model);
+        late = El.button("B deletes offline what A edits", lateRemoval::start).attr("data-control", "late");
         redeliver = El.button("Re-deliver last op", model::redeliver).attr("data-control", "redeliver");
         summarize = El.button("Summarize", model.actions()::summarize).attr("data-control", "summarize");
         reload = El.button("Reload B from summary", model.actions()::reloadFromSummary).attr("data-control", "reload");
         jvm = El.button("Start a JVM client", model.actions()::startJvmClient).attr("data-control", "jvm");
         addStock = El.button("Add a stock Fluid client", stock::add).attr("data-control", "add-stock");
-        element = El.of("div", "tools", redeliver, summarize, reload, jvm, addStock, message);
+        element = El.of("div", "tools", late, redeliver, summarize, reload, jvm, addStock, message);
     }
 
     El element() {
@@ -38,10 +42,11 @@ final class ToolsView {
     }
 
     void show() {
+        late.flag("hidden", !lateRemoval.isOffered()).enabled(lateRemoval.canStart());
         redeliver.enabled(model.canRedeliver()).flag("hidden", !model.toleratesDuplicates());
         boolean ready = !model.actions().busy() && !model.documentId().isEmpty();
         summarize.enabled(ready);
-        reload.enabled(ready && model.replicas().get(1).container() != null);
+        reload.enabled(ready && model.actions().canReload());
         DemoService demoService = model.demoService();
         boolean served = demoService != null && !demoService.address().isEmpty();
         jvm.flag("hidden", !served).enabled(ready);

@@ -9,8 +9,11 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Subscription;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +23,18 @@ import org.jspecify.annotations.Nullable;
  * @param <C> the type of the handle
  */
 public final class BoundPanel<C extends SharedObject<?, ?>> {
+    /** The note of a row whose request has ended with its client. */
+    public static final String NOT_SENT = "not sent: a reload does not repeat a request";
+
     private final Panel<C> panel;
     private final C object;
     private final Participants participants;
     private final Container container;
     private final Set<String> edited = new HashSet<>();
+    /* What has become of the last edit of a row, if it had no effect. */
+    private final Map<String, String> notes = new HashMap<>();
+    /* The rows of the requests from before a reload. The client learns only when it connects whether they had arrived. */
+    private final List<String> withheld = new ArrayList<>();
 
     private BoundPanel(Panel<C> panel, Container container, C object, Participants names) {
         this.panel = panel;
@@ -82,7 +92,39 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
 
     /** Returns the rows as this client sees them. */
     public List<Row> rows() {
-        return panel.rows(object, participants);
+        List<Row> rows = new ArrayList<>();
+        for (Row row : panel.rows(object, participants)) {
+            String note = withheld.contains(row.key()) ? NOT_SENT : notes.get(row.key());
+            if (row.pending()) {
+                // The user has edited the row again.
+                notes.remove(row.key());
+            }
+            rows.add(note == null || row.pending() ? row
+                    : new Row(row.key(), row.value(), row.delta(), false, row.look(), note, row.buttons()));
+        }
+        return rows;
+    }
+
+    /** Shows in the row of an operation why that had no effect. */
+    public void note(JsonObject operation, String note) {
+        notes.put(panel.rowOf(operation), note);
+    }
+
+    /** Takes note of an operation that was pending before the client was reloaded. */
+    public void restored(JsonObject operation) {
+        if (panel.makesRequests()) {
+            withheld.add(panel.rowOf(operation));
+        }
+    }
+
+    /** Returns the number of pending operations that the client will not send. */
+    public int withheldCount() {
+        return withheld.size();
+    }
+
+    /** Call it when the client is connected, and so has reported the requests that the service lacks. */
+    public void resubmitted() {
+        withheld.clear();
     }
 
     /** Returns the drawing of the state that this client sees. */
@@ -108,6 +150,7 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
 
     /** Releases what only this client can release. */
     public void releaseAll() {
+        notes.clear();
         panel.releaseAll(object);
     }
 

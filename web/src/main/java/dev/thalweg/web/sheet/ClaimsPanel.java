@@ -142,6 +142,11 @@ final class ClaimsPanel implements Panel<SharedClaims> {
     }
 
     @Override
+    public boolean makesRequests() {
+        return true;
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         JsonValue value = operation.get("value");
         String station = Texts.word(operation, "key");

@@ -123,6 +123,11 @@ final class DirectoryPanel implements Panel<SharedDirectory> {
     }
 
     @Override
+    public String rowOf(JsonObject operation) {
+        return Texts.word(operation, "subdirName");
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         String path = Texts.word(operation, "path");
         String below = path.equals("/") ? path : path + "/";

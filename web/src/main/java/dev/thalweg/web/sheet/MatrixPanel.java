@@ -35,7 +35,7 @@ final class MatrixPanel implements Panel<SharedMatrix> {
 
     @Override
     public String rule() {
-        return "A write stays with its row while others insert and remove rows; the last write to a cell wins.";
+        return "The last write to a cell wins, and stays with its row; a removal that has missed it goes back to its author.";
     }
 
     @Override

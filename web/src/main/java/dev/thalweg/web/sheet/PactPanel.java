@@ -145,6 +145,11 @@ final class PactPanel implements Panel<PactMap> {
     }
 
     @Override
+    public boolean makesRequests() {
+        return true;
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         String key = Texts.word(operation, "key");
         if (Texts.word(operation, "type").equals("accept")) {

@@ -79,6 +79,16 @@ public interface Panel<C extends SharedObject<?, ?>> {
     /** Describes an operation briefly for the op log. */
     String describe(JsonObject operation);
 
+    /** Returns the key of the row that says so if an operation is returned or not sent, or an empty text. */
+    default String rowOf(JsonObject operation) {
+        return Texts.word(operation, "key");
+    }
+
+    /** Whether its operations are requests with a result, which a client does not repeat after a reload. */
+    default boolean makesRequests() {
+        return false;
+    }
+
     /** Returns why an operation was rejected, according to the events that it caused at a replica, or an empty text. */
     default String refusal(List<ChannelEvent> events) {
         return "";

@@ -202,6 +202,16 @@ final class QueuePanel implements Panel<ConsensusQueue> {
     }
 
     @Override
+    public boolean makesRequests() {
+        return true;
+    }
+
+    @Override
+    public String rowOf(JsonObject operation) {
+        return operation.has("deserializedValue") ? Texts.format(operation.get("deserializedValue")) : NEXT;
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         String name = Texts.word(operation, "opName");
         return name.equals("add") ? "add " + Texts.format(operation.get("deserializedValue")) : name + " order";

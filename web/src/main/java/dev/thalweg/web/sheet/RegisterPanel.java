@@ -121,6 +121,11 @@ final class RegisterPanel implements Panel<ConsensusRegisterCollection> {
     }
 
     @Override
+    public boolean makesRequests() {
+        return true;
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         return "write " + Texts.word(operation, "key") + " = " + Texts.wrapped(operation);
     }

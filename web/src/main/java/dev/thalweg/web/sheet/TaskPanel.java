@@ -155,6 +155,16 @@ final class TaskPanel implements Panel<TaskManager> {
     public void reset(TaskManager tasks, String self) {}
 
     @Override
+    public boolean makesRequests() {
+        return true;
+    }
+
+    @Override
+    public String rowOf(JsonObject operation) {
+        return Texts.word(operation, "taskId");
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         return Texts.word(operation, "type") + " " + Texts.word(operation, "taskId");
     }

@@ -17,6 +17,7 @@ import dev.thalweg.web.link.ConditionedService;
 import dev.thalweg.web.link.Link;
 import dev.thalweg.web.link.LinkObserver;
 import dev.thalweg.web.sheet.Action;
+import dev.thalweg.web.sheet.BoundPanel;
 import dev.thalweg.web.sheet.Panel;
 import dev.thalweg.web.sheet.Panels;
 import dev.thalweg.web.sheet.Row;
@@ -77,12 +78,22 @@ class DemoModelTest {
             model.reload(replica);
             clock.advance(1);
             assertThat(replica.container()).isNotNull().isNotSameAs(before);
-            assertThat(replica.pending()).isPositive().isEqualTo(pending);
+            assertThat(replica.container().pendingCount()).isPositive().isEqualTo(pending);
+            assertThat(replica.pending()).isEqualTo(panel.makesRequests() ? 0 : pending);
             assertThat(replica.boundPanel(panel).snapshot()).isEqualTo(state);
         }
+        assertRequestsAreMarked(panel);
         model.replicas().forEach(model::toggleLink);
         settle();
+        assertRequestsAreMarked(panel);
         assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
+    }
+
+    private void assertRequestsAreMarked(Panel<?> panel) {
+        for (Replica replica : model.replicas()) {
+            assertThat(replica.boundPanel(panel).rows()).filteredOn(row -> row.note().equals(BoundPanel.NOT_SENT))
+                    .hasSize(panel.makesRequests() ? 1 : 0);
+        }
     }
 
     @ParameterizedTest
@@ -281,6 +292,50 @@ class DemoModelTest {
         settle();
         assertThat(values(1, "map")).isEqualTo(before);
         assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
+    }
+
+    @Test
+    void reloadFromASummaryWaitsForPendingEdits() {
+        settle();
+        Replica b = model.replicas().get(1);
+        var before = b.container();
+        model.toggleLink(b);
+        model.act(b, "low-ford", Action.INCREMENT);
+        model.actions().reloadFromSummary();
+        settle();
+        assertThat(b.container()).isSameAs(before);
+        model.toggleLink(b);
+        settle();
+        assertThat(b.container()).isNotSameAs(before);
+        assertThat(values(1, "map")).contains("low-ford=43");
+        assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
+    }
+
+    @Test
+    void clientLoadsWhenItsLinkIsRestored() {
+        settle();
+        Replica b = model.replicas().get(1);
+        model.actions().reloadFromSummary();
+        model.toggleLink(b);
+        clock.advance(600_000);
+        model.toggleLink(b);
+        settle();
+        assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
+    }
+
+    @Test
+    void lateRemovalIsReturnedEachTime() {
+        settle();
+        LateRemoval late = new LateRemoval(model);
+        for (String soundings : List.of("17", "22")) {
+            assertThat(late.canStart()).isTrue();
+            late.start();
+            settle();
+            assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
+            Row row = row(model.replicas().get(1), "upper-reach");
+            assertThat(row.value()).isEqualTo(soundings);
+            assertThat(row.note()).startsWith("returned: Another user");
+        }
     }
 
     @Test
