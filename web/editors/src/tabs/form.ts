@@ -7,6 +7,8 @@ import { Frame, type Content, type Tab } from "./frame.js";
 
 const SCHEMA = { initialObjects: { request: SharedMap, notes: SharedString } };
 const FIELDS = ["article", "count", "due", "urgent"];
+const EXPLANATION = "A plain HTML form. A valid value is saved when you leave its control, and you are asked if the other has changed it meanwhile. "
+    + "In the notes, both can type at once.";
 
 export async function openForm(service: Service, latency: HTMLInputElement): Promise<Tab> {
     const clients = await openBoth(service, "thalweg-demo-form-", SCHEMA, ({ request, notes }) => {
@@ -25,7 +27,7 @@ export async function openForm(service: Service, latency: HTMLInputElement): Pro
     const frame = new Frame({ clients, contents: clients.map(form), latency, action, middle: element("section", { hidden: "" }) });
     return {
         element: frame.element,
-        shown: (name) => frame.show(name, "A plain HTML form. A valid value is saved when you leave its control; in the notes, both can type at once."),
+        shown: (name) => frame.show(name, EXPLANATION),
     };
 }
 

@@ -1,6 +1,6 @@
 // What the tabs have in common. It has the markup of the first tab, so that rig.css applies.
 import type { ContainerSchema } from "thalweg/full";
-import type { Client } from "./clients.js";
+import { reconnect, type Client } from "./clients.js";
 import { button, element, setText } from "./dom.js";
 
 /** What a tab shows in one client. */
@@ -75,7 +75,7 @@ export class Frame<S extends ContainerSchema> {
         this.#slider.value = latency.value;
         setText(this.#millis, `${latency.value} ms`);
         this.#updates.forEach((update) => update());
-        const cut = clients.filter(({ link }) => link.isCut).map(({ user }) => user.name);
+        const cut = clients.filter(({ link }) => link.isCut).map(({ letter }) => letter);
         const [state, title, detail] = cut.length > 0 ? ["cut", "Link cut", cut.join(" and ")]
             : clients.some(({ container }) => container.disposed) ? ["cut", "Closed", "reload the page"]
             : clients.some(({ container }) => container.connectionState !== "connected") ? ["revising", "Connecting", "edits are kept"]
@@ -98,13 +98,13 @@ export class Frame<S extends ContainerSchema> {
         }
     }
 
-    #client({ user: { name }, link, container }: Client<S>, content: Content): HTMLElement {
+    #client(client: Client<S>, content: Content): HTMLElement {
+        const { letter, user: { name }, link, container } = client;
         const people = Object.assign(element("thalweg-people"), { container });
         const status = Object.assign(element("thalweg-status"), { container });
         const toggle = button("", "link", () => {
             if (link.isCut) {
-                link.restore();
-                container.connect();
+                reconnect(client);
             } else {
                 link.cut();
                 // Otherwise the client would reconnect.
@@ -112,7 +112,7 @@ export class Frame<S extends ContainerSchema> {
             }
             this.update();
         });
-        const section = element("section", { class: "client", "data-client": name.toLowerCase(), "aria-label": `Client ${name}` },
+        const section = element("section", { class: "client", "data-client": letter.toLowerCase(), "aria-label": `Client ${name}` },
             element("div", { class: "client-head" }, element("h3", {}, `Client ${name}`), people, status),
             element("div", { class: "client-foot" }, toggle), ...content.elements);
         this.#updates.push(() => {

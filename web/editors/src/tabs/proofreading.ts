@@ -8,26 +8,30 @@ export class Proofreading<S extends ContainerSchema> {
     readonly hint = element("p", { class: "note", role: "status" });
     readonly #service: Service;
     readonly #client: Client<S>;
+    #failed = false;
 
     constructor(service: Service, client: Client<S>) {
         this.#service = service;
         this.#client = client;
         this.button.title = "Ask the Java service to suggest changes";
+        client.container.on("connected", () => this.#failed && setText(this.hint, ""));
     }
 
     async ask(): Promise<void> {
         const { link, container } = this.#client;
         enable(this.button, false);
+        this.#failed = false;
         try {
             if (link.isCut) {
-                throw new Error("the link is cut.");
+                throw new Error("the link is cut");
             }
             // The service reads what it has stored.
             await container.synced();
             const found = await proofread(this.#service, container.id!);
             setText(this.hint, found ? "" : "Nothing found. Type “asap” or “prior to”, and ask again.");
         } catch (error) {
-            setText(this.hint, `The service has not proofread the text: ${messageOf(error)}`);
+            this.#failed = true;
+            setText(this.hint, `The service has not proofread the text: ${messageOf(error)}.`);
         }
         enable(this.button, true);
     }

@@ -10,7 +10,7 @@ import { Collaboration, setInitialContent } from "thalweg/tiptap";
 import { clauseControls, WordKit } from "thalweg/word/tiptap";
 import { addButtons } from "../toolbar.js";
 import { Board, initializeBoard } from "./board.js";
-import { openBoth, type Client, type Service } from "./clients.js";
+import { openBoth, reconnect, type Client, type Service } from "./clients.js";
 import { button, element } from "./dom.js";
 import { Frame, type Content, type Tab } from "./frame.js";
 import { menu } from "./menu.js";
@@ -32,22 +32,37 @@ const TOOLBAR_BUTTONS = 3;
 
 /** The parameter of the address that names the visitor's own contract, so that a reload opens that again. */
 const CONTRACT = "contract";
+const contractInAddress = () => new URLSearchParams(location.search).get(CONTRACT);
+
+interface OpenReport extends Tab {
+    /** Waits until the service has the edits of both clients. It restores the links that are needed for that. */
+    save(): Promise<void>;
+    close(): void;
+}
 
 export async function openReport(service: Service, latency: HTMLInputElement): Promise<Tab> {
     let name = "document";
-    let tab = await openDocument(new URLSearchParams(location.search).get(CONTRACT));
+    let shownContract = contractInAddress();
+    let tab = await openDocument(shownContract);
+    addEventListener("popstate", () => contractInAddress() === shownContract || location.reload());
 
     async function replace(fill: (document: string) => Promise<string>): Promise<void> {
         const [old, address, contract] = [tab, new URL(location.href), String(crypto.getRandomValues(new Uint32Array(1)))];
-        tab = await openDocument(contract, fill);
+        const next = await openDocument(contract, fill);
+        await old.save().catch((error) => {
+            next.close();
+            throw error;
+        });
+        [tab, shownContract] = [next, contract];
         old.element.replaceWith(tab.element);
         tab.shown(name);
         old.close();
         address.searchParams.set(CONTRACT, contract);
-        window.history.replaceState(window.history.state, "", address);
+        // The Back button leads to the previous document.
+        window.history.pushState(window.history.state, "", address);
     }
 
-    async function openDocument(contract: string | null, fill?: (document: string) => Promise<string>): Promise<Tab & { close(): void }> {
+    async function openDocument(contract: string | null, fill?: (document: string) => Promise<string>): Promise<OpenReport> {
         let created = false;
         const clients = await openBoth(service, `thalweg-demo-report-${contract ? `${contract}-` : ""}`, SCHEMA, ({ text, board }) => {
             created = !fill && setInitialContent(text, CONTENT, [KIT]);
@@ -70,7 +85,7 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
             contents[1].race(" Bring ropes.", 2);
         });
         const frame = new Frame({ clients, contents, latency, action, middle: history });
-        const word = wordControls({ service, client: clients[0], suggestions: contents[0].suggestions, imported, status, replace });
+        const word = wordControls({ service, clients, suggestions: contents[0].suggestions, imported, status, replace });
         frame.element.classList.toggle("contract", imported);
         frame.element.append(word);
         return {
@@ -79,6 +94,14 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
                 history.hidden = shown !== "history";
                 word.hidden = shown !== "document";
                 frame.show(shown, EXPLANATIONS[shown]);
+            },
+            async save() {
+                const unsaved = () => clients.filter(({ container }) => container.dirty);
+                // The visitor can go on typing meanwhile.
+                while (unsaved().length > 0) {
+                    unsaved().forEach(reconnect);
+                    await Promise.all(unsaved().map(({ container }) => container.synced()));
+                }
             },
             close() {
                 contents.forEach((content) => content.close());

@@ -12,9 +12,19 @@ interface Decision {
     readonly accepted: boolean;
 }
 
+/** The answer to a reviewed file. */
+interface Merged {
+    readonly suggestions: number;
+    readonly comments: number;
+    readonly conflicts: number;
+    readonly omissions: string[];
+    readonly decisions: Decision[];
+}
+
 export interface WordOptions<S extends ContainerSchema> {
     readonly service: Service;
-    readonly client: Client<S>;
+    readonly clients: readonly Client<S>[];
+    /** Those of the first client. */
     readonly suggestions: Suggestions;
     /** Whether the document has begun as a Word file. */
     readonly imported: boolean;
@@ -25,7 +35,7 @@ export interface WordOptions<S extends ContainerSchema> {
 }
 
 export function wordControls<S extends ContainerSchema>(options: WordOptions<S>): HTMLElement {
-    const { service, client: { container, link }, suggestions, imported } = options;
+    const { service, clients, suggestions, imported } = options;
     const status = element("p", { class: "note", role: "status" }, options.status);
     const chooser = element("input", { type: "file", accept: ".docx", hidden: "" });
     let decisions: Decision[] = [];
@@ -35,6 +45,8 @@ export function wordControls<S extends ContainerSchema>(options: WordOptions<S>)
         button("Upload a reviewed file", "upload", () => choose(review)),
         button("Open your own contract", "import", () => choose(open)),
     ];
+    let failed = false;
+    clients.forEach(({ container }) => container.on("connected", () => failed && setText(status, "")));
 
     function choose(action: (file: string) => Promise<string>): void {
         chooser.onchange = () => {
@@ -51,31 +63,32 @@ export function wordControls<S extends ContainerSchema>(options: WordOptions<S>)
     async function run(action: () => Promise<string>): Promise<void> {
         buttons.forEach((each) => enable(each, false));
         setText(status, "One moment …");
-        setText(status, await action().catch((error) => `That has failed: ${messageOf(error)}.`));
+        failed = false;
+        setText(status, await action().catch((error) => {
+            failed = true;
+            return `That has failed: ${messageOf(error)}.`;
+        }));
         buttons.forEach((each) => enable(each, true));
     }
 
-    async function request(file?: string, document = container.id) {
-        const response = await post(service.url, "word", { document, file });
-        const answer = await response.json();
-        if (!response.ok) {
-            throw new Error(answer.message);
-        }
-        return answer;
+    function request<Answer>(file?: string, document = clients[0].container.id): Promise<Answer> {
+        return post(service.url, "word", { document, file });
     }
 
     async function download(): Promise<string> {
         // The service exports what it has stored.
-        if (!link.isCut) {
-            await container.synced();
+        const offline = clients.find(({ link, container }) => link.isCut && container.dirty);
+        if (offline) {
+            throw new Error(`the file would lack the edits of client ${offline.user.name}. Restore its link first`);
         }
-        const { file } = await request();
+        await Promise.all(clients.filter(({ container }) => container.dirty).map(({ container }) => container.synced()));
+        const { file } = await request<{ file: string }>();
         element("a", { href: `data:${MEDIA_TYPE};base64,${file}`, download: imported ? "Redline.docx" : "Flood plan.docx" }).click();
         return `${imported ? "It is your file, with the edits as tracked changes. " : ""}Edit the file in Word or LibreOffice and upload it. You can keep typing here.`;
     }
 
     async function review(file: string): Promise<string> {
-        const answer = await request(file);
+        const answer = await request<Merged>(file);
         const { comments, conflicts, omissions } = answer;
         decisions = answer.decisions;
         const accepted = decisions.filter((each) => each.accepted).length;
@@ -83,12 +96,12 @@ export function wordControls<S extends ContainerSchema>(options: WordOptions<S>)
         return `The file has added ${counted(answer.suggestions, "suggestion")} and ${counted(comments, "comment")}`
             + (conflicts > 0 ? `, with ${counted(conflicts, "conflict")}.` : ".")
             + (decisions.length > 0 ? ` The reviewer has accepted ${counted(accepted, "change")} and declined ${decisions.length - accepted}.` : "")
-            + leftOut(omissions.filter((kind: string) => kind !== "decision"));
+            + leftOut(omissions.filter((kind) => kind !== "decision"));
     }
 
     async function open(file: string): Promise<string> {
         await options.replace(async (document) => {
-            const { omissions } = await request(file, document);
+            const { omissions } = await request<{ omissions: string[] }>(file, document);
             return `Add a clause with Enter: numbers and references follow.${omissions.length > 0 ? ` Only the file has: ${omissions.join(", ")}.` : ""}`;
         });
         return "";

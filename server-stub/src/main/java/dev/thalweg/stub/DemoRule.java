@@ -27,12 +27,12 @@ final class DemoRule {
 
     static void check(Edit<Order> edit) {
         if (edit.after().amount() > 500) {
-            edit.reject("The depot has 500 bags");
+            edit.reject("sandbags", "The depot has 500 bags");
         }
         var approvals = edit.changed("approved", Boolean.class);
         if (!approvals.isEmpty()
-                && !edit.userId().equals("demo-B")) {
-            edit.reject("Only B approves orders");
+                && !edit.userId().startsWith("demo-B")) {
+            edit.reject("approved", "Only B approves orders");
         }
     }
 }

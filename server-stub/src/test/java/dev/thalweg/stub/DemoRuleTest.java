@@ -15,6 +15,7 @@ class DemoRuleTest {
         assertThat(rejections(DemoRule.PREFIX + "1", "demo-A")).containsExactly("Only B approves orders",
                 "The depot has 500 bags");
         assertThat(rejections(DemoRule.PREFIX + "1", "demo-B")).containsExactly("The depot has 500 bags");
+        assertThat(rejections(DemoRule.PREFIX + "1", "demo-B 4711")).containsExactly("The depot has 500 bags");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -283,8 +284,7 @@ class DemoTabsIT {
         control(a, "increment").click();
         assertThat(value(b, "sandbags")).hasText("500");
         control(a, "increment").click();
-        assertThat(a.locator(".thalweg-notice")).containsText("The depot has 500 bags");
-        a.getByText("Dismiss").click();
+        assertThat(reason(a, "sandbags")).hasText("The depot has 500 bags");
         assertThat(value(a, "sandbags")).hasText("500");
         converges();
 
@@ -292,7 +292,7 @@ class DemoTabsIT {
         control(tab, "latency").fill("200");
         Number shownMillis = (Number) tab.evaluate("""
                 tab => new Promise(resolve => {
-                  const start = performance.now(), alert = tab.querySelector("[data-client=a] thalweg-status");
+                  const start = performance.now(), alert = tab.querySelector("[data-client=a] [data-key=approved]");
                   new MutationObserver(() => alert.textContent.includes("Only B") && resolve(performance.now() - start))
                     .observe(alert, { childList: true, subtree: true });
                   tab.querySelector("[data-control=race]").click();
@@ -301,7 +301,13 @@ class DemoTabsIT {
         assertThat(page.locator("[data-rig] [data-control=latency]")).hasValue("200");
         control(tab, "latency").fill("0");
         assertThat(value(a, "approved")).hasText("no");
-        assertThat(tab.locator("[data-rule] .rejecting")).containsText("edit.reject(\"Only B approves orders\");");
+        assertThat(tab.locator("[data-rule] .rejecting")).containsText("\"Only B approves orders\");");
+        assertThat(reason(a, "approved")).hasText("Only B approves orders");
+        control(a, "increment").click();
+        assertThat(tab.locator("[data-rule] .rejecting")).containsText("500 bags");
+        assertThat(reason(a, "sandbags")).hasText("The depot has 500 bags");
+        assertThat(reason(a, "approved")).hasText("Only B approves orders");
+        assertThat(a.locator(".thalweg-notice")).hasCount(0);
         converges();
         screenshot("rule-laptop");
         Axe.findsNothingSerious(page, "rule, dark");
@@ -309,6 +315,98 @@ class DemoTabsIT {
         control(b, "approve").click();
         assertThat(value(a, "approved")).hasText("yes");
         assertThat(b.locator("[data-received]")).hasAttribute("data-received", "1");
+        control(a, "decrement").click();
+        assertThat(value(b, "sandbags")).hasText("400");
+        assertThat(reason(a, "sandbags")).isEmpty();
+    }
+
+    @Test
+    void offlineEditsAreNeitherLeftOutOfAFileNorDiscardedForAnother(@TempDir Path folder) throws IOException {
+        use(browser.visit(browser.server().address("/?latency=0&tab=document"), new NewContextOptions()));
+        threadsOf(a).suggestions().waitFor();
+        converges();
+        Locator status = tab.locator(".word [role=status]");
+        control(a, "link").click();
+        typeAfter(a, "The river", " Ouse");
+        control(tab, "download").click();
+        assertThat(status).containsText("the file would lack the edits of client A. Restore its link first.");
+        control(a, "link").click();
+        assertThat(status).isEmpty();
+        Path file = folder.resolve("plan.docx");
+        page.waitForDownload(() -> control(tab, "download").click()).saveAs(file);
+        try (FileSystem parts = FileSystems.newFileSystem(file)) {
+            Assertions.assertThat(parts.getPath("word/document.xml")).content().contains("Ouse");
+        }
+
+        control(a, "link").click();
+        control(b, "link").click();
+        typeAfter(a, "tonight", " again");
+        typeAfter(b, "Sandbags", " and planks");
+        page.waitForFileChooser(() -> control(tab, "import").click()).setFiles(file);
+        assertThat(control(tab, "download")).hasText("Download the redline");
+        String first = page.url().replaceFirst("&contract=\\d+", "");
+        Page other = browser.visit(first, new NewContextOptions());
+        assertThat(other.locator("[data-client=a] .tiptap")).containsText(Pattern.compile("tonight again.*and planks"));
+        page.evaluate("history.back()");
+        assertThat(a.locator(".tiptap")).containsText(Pattern.compile("tonight again.*and planks"));
+    }
+
+    @Test
+    void aSecondBrowserHasOtherUsersWhoKeepTheirIds() {
+        use(browser.visit(browser.server().address("/?latency=0&tab=document"), new NewContextOptions()));
+        converges();
+        Page first = page;
+        Locator text = a.locator(".tiptap");
+        use(browser.visit(page.url(), new NewContextOptions()));
+        converges();
+        String name = a.locator("h3").first().textContent().replace("Client ", "");
+        Assertions.assertThat(name).matches("A \\d{4}");
+        typeAfter(a, "The river", " Ouse");
+        assertThat(text.locator(".thalweg-caret-name")).containsText(new String[] {name});
+        List<Object> ids = userIds(page);
+        Assertions.assertThat(ids).doesNotHaveDuplicates().doesNotContainAnyElementsOf(userIds(first));
+        screenshot("second-browser");
+
+        // Only the same user gets the edits that the tab has kept.
+        control(a, "link").click();
+        control(b, "link").click();
+        typeAfter(a, "tonight", " again");
+        typeAfter(b, "Sandbags", " and planks");
+        page.reload();
+        assertThat(text).containsText(Pattern.compile("tonight again.*and planks"));
+        converges();
+        Assertions.assertThat(userIds(page)).isEqualTo(ids);
+        first.reload();
+        Assertions.assertThat(userIds(first)).containsExactly("demo-A", "demo-B");
+
+        select("form");
+        Assertions.assertThat(userIds(page)).isEqualTo(ids);
+        select("rule");
+        control(a, "approve").click();
+        assertThat(reason(a, "approved")).hasText("Only B approves orders");
+        control(b, "approve").click();
+        assertThat(value(a, "approved")).hasText("yes");
+    }
+
+    @Test
+    void failuresAreExplainedUntilTheConnectionIsBack() {
+        browser.expect("ERR_FAILED");
+        use(browser.visit(browser.server().address("/?latency=0&tab=document"), new NewContextOptions()));
+        threadsOf(a).suggestions().waitFor();
+        page.route(Pattern.compile("/api/demo/(word|proofread)"), Route::abort);
+        control(tab, "download").click();
+        assertThat(tab.locator(".word")).containsText("That has failed: the server does not respond.");
+        control(a, "proofread").click();
+        assertThat(a).containsText("has not proofread the text: the server does not respond.");
+
+        select("history");
+        control(a, "link").click();
+        tab.getByPlaceholder("Name of the version").fill("Draft");
+        tab.getByText("Save version").click();
+        assertThat(tab.locator(".thalweg-result")).hasText("This needs a connection to the server.");
+        control(a, "link").click();
+        assertThat(tab.locator(".thalweg-result")).isEmpty();
+        assertThat(tab).not().containsText("does not respond");
     }
 
     @Test
@@ -341,14 +439,16 @@ class DemoTabsIT {
             tab.evaluate("tab => tab.scrollIntoView()");
             screenshot(name + "-phone");
         }
-        assertThat(a.locator(".thalweg-state")).hasText("Some changes were not saved");
+        control(a, "increment").tap();
+        control(a, "increment").tap();
+        assertThat(reason(a, "sandbags")).hasText("The depot has 500 bags");
+        assertThat(reason(a, "approved")).hasText("Only B approves orders");
+        screenshot("reasons-phone");
+        control(a, "link").tap();
+        control(a, "decrement").tap();
+        assertThat(a.locator(".thalweg-state")).hasText("Offline, keep this page open");
         Assertions.assertThat(a.locator(".client-head").boundingBox().height).as("the row with a long status")
                 .isEqualTo(b.locator(".client-head").boundingBox().height);
-        control(a, "increment").tap();
-        control(a, "increment").tap();
-        assertThat(a.locator(".thalweg-notice:visible")).containsText(new String[] {"500 bags"});
-        assertThat(a.locator(".thalweg-notice:visible")).hasCount(1);
-        screenshot("notices-phone");
         for (int width : new int[] {320, 1024, 1280, PHONE_WIDTH}) {
             page.setViewportSize(width, PHONE_HEIGHT);
             BoundingBox status = a.locator(".thalweg-state").boundingBox();
@@ -411,6 +511,18 @@ class DemoTabsIT {
 
     private static Locator value(Locator client, String key) {
         return client.locator("[data-key=" + key + "] .row-value");
+    }
+
+    private static Locator reason(Locator client, String key) {
+        return client.locator("[data-key=" + key + "] .row-note");
+    }
+
+    /* Returns the ids that the service has for the clients of the present tab. */
+    private static List<Object> userIds(Page of) {
+        Locator shown = of.locator("[data-tabs] [data-shown]");
+        assertThat(shown).hasAttribute("data-state", "converged");
+        return shown.locator("thalweg-status").all().stream()
+                .map(status -> status.evaluate("({ container }) => container.user.id")).toList();
     }
 
     private Locator step(String words) {
