@@ -212,14 +212,16 @@ const sidebar = [
   ]),
 ];
 
+// The service and the build put the site into the folder docs of the demo page. docs/build passes the path of that page.
+const base = `${process.env.THALWEG_DEMO_PATH ?? ""}/docs/`;
+
 export default defineConfig({
   title: "Thalweg",
   description: "Real-time collaboration for Java and JavaScript.",
-  // The service and the build put the site into the folder docs of the demo page.
-  base: "/docs/",
+  base,
   // GitHub and the site have different names for the first page of a folder.
   rewrites: { "README.md": "index.md" },
-  head: [["link", { rel: "icon", href: "/docs/icon.svg", type: "image/svg+xml" }]],
+  head: [["link", { rel: "icon", href: `${base}icon.svg`, type: "image/svg+xml" }]],
   themeConfig: {
     nav: [demo, page("Tutorial", "tutorial"), page("Operate", "operating/running"), page("Performance", "performance"), javadoc],
     sidebar,
