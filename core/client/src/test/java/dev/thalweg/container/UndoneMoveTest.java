@@ -12,9 +12,12 @@ import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeHistory;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ada undoes a move after the list from which she has taken the card was removed. */
 class UndoneMoveTest {
@@ -61,6 +64,38 @@ class UndoneMoveTest {
         rig.service.settle();
         hers.redoOperation();
         assertSettlesAs("[[],[a,b],[c]]");
+    }
+
+    @Test
+    void theCardStaysWithTheHistoryOfTheTree() {
+        TreeHistory history = tree(ada).history(1);
+        move(0, 1);
+        rig.service.settle();
+        root(bob).remove(0, 1);
+        rig.service.settle();
+        history.undo();
+        assertSettlesAs("[[a,b],[c]]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theUndoOfADeletionBringsBackACardWhoseMoveWasReturned(boolean undoesOffline) {
+        ada.disconnect();
+        move(1, 0);
+        ada.flush();
+        root(ada).get(0).remove(0, 1);
+        ada.flush();
+        root(bob).remove(0, 1);
+        rig.service.settle();
+        if (undoesOffline) {
+            hers.undoOperation();
+        }
+        ada.connect();
+        rig.service.settle();
+        if (!undoesOffline) {
+            hers.undoOperation();
+        }
+        assertSettlesAs("[[b],[c]]");
     }
 
     @Test

@@ -77,7 +77,8 @@ public final class TreeCommit {
     /**
      * Makes a new commit with the opposite effect: removes inserted nodes, and puts removed, moved and replaced nodes
      * back where they were. Changes that other clients have made inside these nodes stay. A node does not return if
-     * the tree has another one with its identifier, and nothing happens if a restore has reverted the commit.
+     * the tree has another one with its identifier, and does not move back into a removed array. Nothing happens if a
+     * restore has reverted the commit.
      *
      * @throws IllegalStateException if the commit is not {@link #revertible}, during a transaction, or if the channel
      *                               does not accept edits

@@ -215,7 +215,7 @@ public final class Editor {
                 returning.add(inverse.node());
             }
         }
-        Set<Node> endangered = yields ? boundForRemoved(steps) : new HashSet<>();
+        Set<Node> endangered = boundForRemoved(steps);
         for (boolean again = true; again;) {
             back(0, 0, 0, 0, 0);
             for (Inverse inverse : steps) {

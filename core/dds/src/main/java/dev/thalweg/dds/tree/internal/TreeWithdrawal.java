@@ -74,10 +74,14 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
                     anchors.put(created.anchor(), anchor);
                 }
             }
-            for (int i = 0; commit.yields && i < change.steps.size(); i++) {
+            for (int i = 0; i < change.steps.size(); i++) {
                 Step step = change.steps.get(i);
-                if (step.node != null && replaced.containsKey(step.node)) {
-                    change.steps.set(i, step.with(replaced.get(step.node), step.target));
+                Node node = step.node;
+                if (node != null && commit.yields && replaced.containsKey(node)) {
+                    change.steps.set(i, step.with(replaced.get(node), step.target));
+                } else if (node != null && anchors.containsKey(step.target) && !node.placed()) {
+                    // It undoes a removal, which has taken the node from where it was before a withdrawn move.
+                    change.steps.set(i, step.with(node, node.place));
                 }
             }
             // A restored commit can have been made for another schema.
