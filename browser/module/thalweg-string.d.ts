@@ -86,8 +86,8 @@ export class SharedString extends SharedObject<StringEvents> {
      * Removes a range together with what others insert inside it concurrently. Needs the option `obliterate`, or
      * `sidedObliterate` for places with sides.
      *
-     * Wait until it is saved before you edit the string again. If others insert into the range and remove that text
-     * before the obliterate is sequenced, this client's next edits can affect other characters, or fail on all clients.
+     * With a service that does not defer, such as Fluid's, wait until it is saved before you edit the string again. If others
+     * insert into the range and remove that text meanwhile, the next edits can affect other characters, or fail on all clients.
      */
     obliterateRange(start: SequencePlace, end: SequencePlace): void;
     /** Returns the intervals with a label. There are none until one is added. */

@@ -7,6 +7,7 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
@@ -149,7 +150,8 @@ final class DeletedWork {
                 || !container.initial.all().containsValue(channel) && isDetached(channel);
     }
 
-    private boolean editsBehindHandles() {
+    /** Returns whether a channel that is no initial object has pending edits. */
+    boolean editsBehindHandles() {
         for (Iterator<Channel> channels = edited.iterator(); channels.hasNext();) {
             Channel channel = channels.next();
             if (channel.pendingCount() > 0 && !container.initial.all().containsValue(channel)) {
@@ -228,14 +230,16 @@ final class DeletedWork {
         return !reachable.contains(channel);
     }
 
-    /* Returns some channels, and all to which the handles that they show lead. */
+    /* Returns some channels, and all to which their handles lead after the pending edits. */
     private List<Channel> withTargets(Collection<Channel> from) {
         List<Channel> all = new ArrayList<>(from);
         Set<Channel> known = new HashSet<>(all);
         for (int i = 0; i < all.size(); i++) {
             SharedObject<?, ?> object = all.get(i).object();
             if (object != null && all.get(i).quarantine() == null) {
-                for (Channel target : targets(object.snapshot())) {
+                RemovingKernel kernel = all.get(i).removing();
+                JsonValue expected = kernel == null ? null : kernel.expected();
+                for (Channel target : targets(expected == null ? object.snapshot() : expected)) {
                     if (known.add(target)) {
                         all.add(target);
                     }

@@ -2,7 +2,6 @@ package dev.thalweg.container;
 
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.internal.Effects;
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
@@ -67,8 +66,8 @@ final class ReceivedEdits {
         EditTimes times = channel.edits == null ? new EditTimes() : channel.edits;
         channel.edits = times;
         if (channel.removing() == null) {
-            // The service only defers, and leaves the details to the client.
-            if (ofService || !addsNothing(contents)) {
+            // The removals of sets do not count.
+            if (!StoredOperation.string(contents, "type").equals("remove")) {
                 times.content.note(context);
             }
             return null;
@@ -85,21 +84,6 @@ final class ReceivedEdits {
             checks.add(check);
         }
         return check;
-    }
-
-    /* Returns whether an operation of a text or a set only removes something. */
-    private static boolean addsNothing(JsonValue contents) {
-        if (!(contents instanceof JsonObject edit)) {
-            return false;
-        } else if (edit.get("ops") instanceof JsonArray group) {
-            boolean nothing = true;
-            for (JsonValue member : group.values()) {
-                nothing &= addsNothing(member);
-            }
-            return nothing;
-        }
-        return edit.has("pos2") && !edit.has("props") && !edit.has("adjust")
-                || StoredOperation.string(edit, "type").equals("remove");
     }
 
     private final class Since implements LateCheck.Missed {

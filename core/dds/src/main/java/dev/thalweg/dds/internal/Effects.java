@@ -18,13 +18,21 @@ public interface Effects {
     /** The operation gives a place a value, or empties it. */
     void writes(Object place, @Nullable JsonValue value);
 
+    /** The operation adds or changes content that no other operation can replace unseen. */
+    default void adds() {
+        writes(true, JsonValue.of(true));
+    }
+
     /** The operation replaces a plain value. The last write wins, so only the structures behind its handles can be lost. */
     void replaces(Object place, @Nullable JsonValue value);
 
     /** The operation removes a place, with its value. */
     void removes(Object place, @Nullable JsonValue value);
 
-    /** The operation moves a node out of the document, because the destination is removed or is now inside that node. */
+    /**
+     * The operation does not have the effect that its author has seen. It moves a node out of the document, because the
+     * destination is removed or is now inside that node. Or it is an obliterate that shifts its author's next edits.
+     */
     void strands();
 
     /**

@@ -1,7 +1,9 @@
 package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.json.JsonValue;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The kernel of a DDS whose operations can destroy the edits of other clients. */
 public interface RemovingKernel {
@@ -16,6 +18,11 @@ public interface RemovingKernel {
     /** Reports the effects of another client's operation, now or while it is applied, which happens next. */
     default void receiving(ChannelOperation operation, Effects effects) {
         describe(operation, effects);
+    }
+
+    /** Returns the content with the effects of the pending operations, or null if its snapshot has them. */
+    default @Nullable JsonValue expected() {
+        return null;
     }
 
     /** Returns what a pending operation removes. An operation that repeats it has equal targets. */

@@ -5,11 +5,14 @@ import dev.thalweg.crdt.HidingMap;
 import dev.thalweg.crdt.LWWRegister;
 import dev.thalweg.crdt.PNCounter;
 import dev.thalweg.crdt.Stamp;
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.LatticeKernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.OptimisticState;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.Effects;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.RetainingKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonNull;
@@ -24,7 +27,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of an observed-remove map. */
-final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, EarlierView.Source, RetainingKernel {
+final class OrMapKernel
+        implements LatticeKernel<OrMapOperation, OrMapEvent>, EarlierView.Source, RetainingKernel, RemovingKernel {
     /*
      * The visible state consists of the sequenced state and all pending operations except removals. A removed key
      * remains visible until the removal is sequenced, because a concurrent addition can still preserve it.
@@ -222,6 +226,30 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, Ea
     }
 
     @Override
+    public void describe(ChannelOperation operation, Effects effects) {
+        OrMapOperation edit = (OrMapOperation) operation;
+        String key = edit.key();
+        if (!(edit instanceof OrMapOperation.Open) && state.sequenced().has(key)) {
+            effects.replaces(key, jsonValue(state.sequenced().value(key)));
+        }
+        if (edit instanceof OrMapOperation.Write) {
+            effects.writes(key, jsonValue(edit.delta().value(key)));
+        } else if (!(edit instanceof OrMapOperation.Remove)) {
+            effects.adds();
+        }
+    }
+
+    @Override
+    public List<Object> targets(ChannelOperation operation) {
+        return List.of(((OrMapOperation) operation).key());
+    }
+
+    @Override
+    public JsonValue expected() {
+        return toJson(false);
+    }
+
+    @Override
     public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
         return new EarlierOrMap((SharedOrMap) object, this);
     }
@@ -248,9 +276,15 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, Ea
 
     @Override
     public JsonValue snapshot() {
+        return toJson(true);
+    }
+
+    private JsonValue toJson(boolean withRemoving) {
         JsonObject.Builder json = JsonObject.builder();
         for (String key : state.seen().keys()) {
-            json.put(key, jsonValue(state.seen().value(key)));
+            if (withRemoving || !removing(key)) {
+                json.put(key, jsonValue(state.seen().value(key)));
+            }
         }
         return json.build();
     }

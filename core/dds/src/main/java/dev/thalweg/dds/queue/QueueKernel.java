@@ -1,8 +1,11 @@
 package dev.thalweg.dds.queue;
 
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
+import dev.thalweg.dds.internal.Effects;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.queue.QueueEvent.Aborted;
 import dev.thalweg.dds.queue.QueueEvent.Acquired;
 import dev.thalweg.dds.queue.QueueEvent.Added;
@@ -35,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * and position. If an acquisition id is used twice, the second job gets the position of the first, whose item is lost.
  * Correct clients do not do this; the behavior is Fluid's.
  */
-final class QueueKernel implements Kernel<QueueOperation, QueueEvent> {
+final class QueueKernel implements Kernel<QueueOperation, QueueEvent>, RemovingKernel {
     /** The owner of items that are acquired in a detached document. No client has this id. */
     private static final String NOBODY = "";
 
@@ -126,6 +129,23 @@ final class QueueKernel implements Kernel<QueueOperation, QueueEvent> {
     @Override
     public QueueOperation resubmit(QueueOperation operation) {
         return operation;
+    }
+
+    /* A deferred completion needs no rejection. Its author reconnects, so the item returns to the queue. */
+    @Override
+    public void describe(ChannelOperation operation, Effects effects) {
+        Tracked completed = operation instanceof QueueOperation.Complete complete ? jobs.get(complete.acquireId())
+                : null;
+        if (completed != null) {
+            effects.replaces(operation, completed.job.value());
+        } else if (operation instanceof QueueOperation.Add) {
+            effects.adds();
+        }
+    }
+
+    @Override
+    public List<Object> targets(ChannelOperation operation) {
+        return List.of();
     }
 
     @Override

@@ -1,8 +1,11 @@
 package dev.thalweg.dds.register;
 
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
+import dev.thalweg.dds.internal.Effects;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.register.RegisterEvent.Aborted;
 import dev.thalweg.dds.register.RegisterEvent.AtomicChanged;
 import dev.thalweg.dds.register.RegisterEvent.VersionChanged;
@@ -18,6 +21,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each version is added once and removed once from the front of its register, so a write takes amortized constant
  * time.
  */
-final class RegisterKernel implements Kernel<RegisterOperation, RegisterEvent> {
+final class RegisterKernel implements Kernel<RegisterOperation, RegisterEvent>, RemovingKernel {
     private final Map<String, Register> registers;
     private final PendingOperations<Write> pending = new PendingOperations<>();
 
@@ -143,6 +147,32 @@ final class RegisterKernel implements Kernel<RegisterOperation, RegisterEvent> {
         return operation;
     }
 
+    /* A write replaces only versions that its author has seen, so no place is unseen. */
+    @Override
+    public void describe(ChannelOperation operation, Effects effects) {
+        Register register = registers.get(((Write) operation).key());
+        if (register != null) {
+            effects.replaces(register, register.atomic.value);
+            register.versions.forEach(version -> effects.replaces(register, version.value));
+        }
+        effects.adds();
+    }
+
+    @Override
+    public List<Object> targets(ChannelOperation operation) {
+        return List.of(((Write) operation).key());
+    }
+
+    @Override
+    public JsonValue expected() {
+        RegisterKernel copy = new RegisterKernel(registers);
+        copy.copyVersions(version -> version);
+        for (Write write : pending.all()) {
+            var unused = copy.write(write, write.referenceSequenceNumber(), Integer.MAX_VALUE, true);
+        }
+        return copy.snapshot();
+    }
+
     @Override
     public SummaryNode.Tree summarize() {
         return RegisterSummary.write(registers);
@@ -150,10 +180,14 @@ final class RegisterKernel implements Kernel<RegisterOperation, RegisterEvent> {
 
     @Override
     public void restart() {
+        copyVersions(version -> new Version(version.value, 0));
+    }
+
+    private void copyVersions(UnaryOperator<Version> copy) {
         for (Map.Entry<String, Register> entry : registers.entrySet()) {
             Register old = entry.getValue();
-            Register register = new Register(new Version(old.atomic.value, 0));
-            old.versions.forEach(version -> register.add(new Version(version.value, 0)));
+            Register register = new Register(copy.apply(old.atomic));
+            old.versions.forEach(version -> register.add(copy.apply(version)));
             entry.setValue(register);
         }
     }

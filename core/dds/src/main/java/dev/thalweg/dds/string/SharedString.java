@@ -210,8 +210,9 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
      * Removes a range together with what others insert inside it concurrently. Needs {@link WriteOption#OBLITERATE} or
      * {@link WriteOption#SIDED_OBLITERATE}.
      *
-     * <p>Wait until it is saved before you edit the string again. If others insert into the range and remove that text
-     * before the obliterate is sequenced, this client's next edits can affect other characters, or fail on all clients.
+     * <p>With a service that does not defer, such as Fluid's, wait until it is saved before you edit the string again. If
+     * others insert into the range and remove that text meanwhile, the next edits can affect other characters, or fail on
+     * all clients.
      */
     public void obliterateRange(int start, int end) {
         boolean sided = kernel.options.contains(WriteOption.SIDED_OBLITERATE);

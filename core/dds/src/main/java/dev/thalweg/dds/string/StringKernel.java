@@ -1,13 +1,16 @@
 package dev.thalweg.dds.string;
 
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.UndoKernel;
@@ -16,6 +19,7 @@ import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.sequence.internal.ConcurrentEdits;
 import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.dds.sequence.internal.Inspector;
+import dev.thalweg.dds.sequence.internal.NestedValues;
 import dev.thalweg.dds.sequence.internal.Reconciliation;
 import dev.thalweg.dds.sequence.internal.Renaming;
 import dev.thalweg.dds.sequence.internal.Reordering;
@@ -50,6 +54,7 @@ final class StringKernel
         Kernel<StringOperation, StringEvent>,
         UndoKernel<StringEvent>,
         PositionalKernel,
+        RemovingKernel,
         EarlierView.Source,
         Describer.Source,
         Inspector.Source, Survivors.Source {
@@ -268,7 +273,11 @@ final class StringKernel
             }
         } else {
             receiving(operation, context.clientId());
-            remote(operation, context.clientId(), context.referenceSequenceNumber(), context.sequenceNumber());
+            try {
+                remote(operation, context.clientId(), context.referenceSequenceNumber(), context.sequenceNumber());
+            } finally {
+                sequence().effects = null;
+            }
             lastRemote = operation.edits.isEmpty() ? lastRemote : context.sequenceNumber();
         }
         if (string != null) {
@@ -453,6 +462,35 @@ final class StringKernel
 
     private @Nullable SequenceInterval shown(IntervalEdit edit) {
         return intervals().get(edit.label(), edit.id());
+    }
+
+    @Override
+    public void describe(ChannelOperation operation, Effects effects) {
+        for (JsonValue value : NestedValues.erasedBy(((StringOperation) operation).stamps)) {
+            effects.replaces(value, value);
+        }
+    }
+
+    @Override
+    public void receiving(ChannelOperation operation, Effects effects) {
+        StringOperation received = (StringOperation) operation;
+        boolean adds = received.interval != null;
+        for (SequenceEdit edit : received.edits) {
+            adds |= edit instanceof SequenceEdit.Insert;
+            if (edit instanceof SequenceEdit.Annotate annotate) {
+                adds = true;
+                NestedValues.in(annotate.values(), annotate.values()).forEach(value -> effects.writes(value, value));
+            }
+        }
+        if (adds) {
+            effects.adds();
+        }
+        sequence().effects = effects.isLate() ? effects : null;
+    }
+
+    @Override
+    public List<Object> targets(ChannelOperation operation) {
+        return new ArrayList<>(NestedValues.erasedBy(((StringOperation) operation).stamps));
     }
 
     @Override

@@ -96,6 +96,10 @@ final class Selection {
             } else if (run.insertion.sequenceNumber > stamp.reference) {
                 // A later view would contain this tombstone, and obliterate it.
                 exactBefore = Math.min(exactBefore, run.insertion.sequenceNumber);
+                // The author has hidden it too early, and may have made later edits in that view.
+                if (sequence.effects != null) {
+                    sequence.effects.strands();
+                }
             }
         }
         Positions positions = sequence.positions();

@@ -1,6 +1,8 @@
 package dev.thalweg.dds.sequence.internal;
 
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -42,6 +44,8 @@ public final class Sequence {
     int markedOrder;
     /** Set by a service while it checks a batch. */
     public @Nullable Inspector inspector;
+    /** Set by a service while it applies an operation that may be late. */
+    public @Nullable Effects effects;
     /** Gives properties the present name of this client's user. It returns its argument if nothing changes. */
     public UnaryOperator<JsonObject> rename = properties -> properties;
     SequenceObserver observer;
@@ -203,6 +207,11 @@ public final class Sequence {
     }
 
     private void inspect(SequenceEdit edit) {
+        if (effects != null) {
+            for (JsonValue value : NestedValues.erasedBy(edit, selection.runs)) {
+                effects.replaces(value, value);
+            }
+        }
         if (inspector != null) {
             inspector.inspect(edit, selection.runs);
         }
