@@ -49,6 +49,8 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     /** The recent edits of other clients, see {@link ReceivedEdits}. */
     @Nullable
     EditTimes edits;
+    /** Whether an undo or a redo may be among its pending edits. */
+    boolean undoing;
 
     private final Container container;
     private String dataStoreId;
@@ -402,6 +404,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     }
 
     private void add(PendingOp.Edit edit) {
+        undoing = undoing && pending > 0 || edit.undoes() > 0;
         if (pending++ == 0) {
             container.submissions.returns.deletions.edited(this);
         }

@@ -66,8 +66,11 @@ final class IncomingRestores {
         }
         boolean[] changed = {false};
         Runnable task = () -> changed[0] = ChannelDriver.reconcile(object).changed();
-        if (overtaken.remove(object) && channel.recognizes()) {
-            // In a tree, a pending removal can pass to a copy in which the user has worked.
+        // In a tree, a pending removal can pass to a copy in which the user has worked. An undo that yields to another
+        // user's edit may no longer bring back the handle of such work.
+        if (overtaken.remove(object) && channel.recognizes()
+                || channel.undoing && channel.remoteAt() > container.submissions.late.seen
+                        && container.submissions.returns.deletions.editsBehindHandles()) {
             container.submissions.returns.rearrange(channel, task);
         } else {
             task.run();

@@ -14,6 +14,7 @@ import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
+import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
@@ -34,13 +35,16 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bob makes an edit without having seen one that Ada has saved. */
 class LateEditsTest {
     private static final ContainerSchema PARTS = ContainerSchema.builder().object("tree", SharedTree.TYPE)
             .object("grid", SharedMatrix.TYPE).object("map", SharedMap.TYPE).object("folders", SharedDirectory.TYPE)
-            .object("cell", SharedCell.TYPE).build();
+            .object("cell", SharedCell.TYPE).object("body", SharedString.TYPE).object("entries", SharedOrMap.REGISTER)
+            .build();
     private static final TreeSchema BOARD = new TreeSchema(FieldSchema.required("List"), Map.of(
             "List", new NodeSchema.ArrayNode(List.of("List", "Card")),
             "Card", new NodeSchema.ObjectNode(Map.of("title", FieldSchema.optional(TreeSchema.STRING),
@@ -70,6 +74,13 @@ class LateEditsTest {
                 bob -> map(bob).delete("notes")),
         NEW_STRUCTURE("late-removal", ada -> map(ada).set("plain", newText(ada)), bob -> map(bob).set("plain", HIS)),
         CELL("late-removal", ada -> text(ada, cell(ada).get()).insertText(0, "hers"), bob -> cell(bob).set(HIS)),
+        MARKER("late-removal", ada -> footnote(ada).insertText(0, "hers"), bob -> body(bob).removeText(0, 3)),
+        PROPERTY("late-removal", ada -> footnote(ada).insertText(0, "hers"),
+                bob -> body(bob).annotateRange(0, 3, JsonObject.of("footnote", HIS))),
+        NEW_PROPERTY("late-removal", ada -> body(ada).annotateRange(3, 4, JsonObject.of("note", newText(ada))),
+                bob -> body(bob).removeText(2, 5)),
+        ENTRY("late-removal", ada -> text(ada, Objects.requireNonNull(entries(ada).register("notes")))
+                .insertText(0, "hers"), bob -> entries(bob).set("notes", HIS)),
         CROSSED_MOVE("late-move", ada -> column(ada, 0).move(0, root(ada), 1, 2),
                 bob -> column(bob, 1).move(0, root(bob), 0, 1)),
         MOVE_TO_REMOVED("late-move", ada -> root(ada).remove(1, 2),
@@ -104,6 +115,11 @@ class LateEditsTest {
                 bob -> inForm(tree(bob), () -> title(bob, "his"))),
         OTHER_REMOVAL(ada -> column(ada, 0).remove(0, 1), bob -> root(bob).remove(0, 1)),
         DELETED_CHARACTERS(ada -> text(ada, card(ada).value("text")).removeText(0, 2), bob -> root(bob).remove(0, 1)),
+        BESIDE_MARKER(ada -> footnote(ada).insertText(0, "hers"), bob -> body(bob).removeText(2, 5)),
+        OTHER_PROPERTY(ada -> footnote(ada).insertText(0, "hers"),
+                bob -> body(bob).annotateRange(0, 3, JsonObject.of("bold", HIS))),
+        FORMATTED_CHARACTERS(ada -> body(ada).annotateRange(3, 4, JsonObject.of("link", JsonObject.of("to", HERS))),
+                bob -> body(bob).removeText(2, 5)),
         OTHER_ROW(ada -> grid(ada).setCell(1, 1, HERS), bob -> grid(bob).removeRows(0, 1)),
         MOVED_OUT(ada -> {
             title(ada, "hers");
@@ -128,7 +144,7 @@ class LateEditsTest {
     }
 
     private final Rig rig = new Rig(PARTS, SharedTree.TYPE, SharedString.TYPE, SharedMatrix.TYPE, SharedMap.TYPE,
-            SharedDirectory.TYPE, SharedCell.TYPE).checked();
+            SharedDirectory.TYPE, SharedCell.TYPE, SharedOrMap.REGISTER).checked();
     private final Device device = new Device(rig, PARTS);
     private final Peer ada;
     private final LossyService gapped;
@@ -147,6 +163,9 @@ class LateEditsTest {
         map(first).set("plain", JsonValue.of("first"));
         folders(first).createSubDirectory("docs");
         cell(first).set(newText(first));
+        body(first).insertText(0, "words");
+        body(first).insertMarker(1, 0, JsonObject.of("footnote", newText(first)));
+        entries(first).set("notes", newText(first));
         settle();
         creator.kill();
         ada = join("Ada");
@@ -307,7 +326,7 @@ class LateEditsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"DELETED_CHARACTERS", "READ_ONLY_COLUMN", "HOOK_OF_OWN_VALUE"})
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"READ_ONLY_COLUMN", "HOOK_OF_OWN_VALUE"})
     void theServiceDoesNotDeferThem(Harmless pair) {
         bob.link.pauseUp(true);
         bobMakes(() -> pair.his.accept(bob.container));
@@ -320,7 +339,8 @@ class LateEditsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"CARD", "DESCRIPTION", "EDITED_OBJECT", "ROW", "SUBDIRECTORY", "CLEARED_MAP", "LAST_HANDLE"})
+    @EnumSource(names = {"CARD", "DESCRIPTION", "EDITED_OBJECT", "ROW", "SUBDIRECTORY", "CLEARED_MAP", "LAST_HANDLE",
+        "MARKER", "PROPERTY", "ENTRY"})
     void theRepeatedRemovalPassesWhileAdaGoesOnEditing(Conflict conflict) {
         List<JsonValue> saved = List.of();
         for (int attempt = 0; attempt < 2; attempt++) {
@@ -388,18 +408,53 @@ class LateEditsTest {
     }
 
     @Test
-    void theEditsAfterACrossedMoveAreStored() {
+    void anEditedCardThatHasArrivedInARemovedColumnIsNotRemoved() {
+        bob.container.disconnect();
+        bobMakes(() -> root(bob.container).remove(1, 2));
+        bobMakes(() -> column(bob.container, 0).remove(0, 1));
+        List<JsonValue> saved = adaSaves(hers -> {
+            title(hers, "hers");
+            column(hers, 1).move(0, column(hers, 0), 0, 1);
+        });
+        bob.container.connect();
+        assertState(saved, bob.container);
+    }
+
+    @Test
+    void typingReturnsIfTheUndoThatHasBroughtBackItsTextYields() {
+        List<String> returned = new ArrayList<>();
+        JsonValue notes = Objects.requireNonNull(map(bob.container).get("notes"));
+        bob.container.onReturnedWork(work -> returned.add(text(work.document(), notes).getText()));
+        UndoRedoStackManager undo = new UndoRedoStackManager(bob.container);
+        undo.track(map(bob.container));
+        bob.container.disconnect();
+        bobMakes(() -> map(bob.container).clear());
+        bobMakes(undo::undoOperation);
+        bobMakes(() -> text(bob.container, notes).insertText(0, "his "));
+        List<JsonValue> saved = adaSaves(hers -> map(hers).delete("notes"));
+        bob.container.connect();
+
+        assertState(saved, bob.container);
+        assertThat(returned).containsExactly("his text");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theEditsAfterACrossedMoveAreStored(boolean destinationRemoved) {
         bob.container.onReturnedWork(work -> {});
         bob.container.disconnect();
         TreeNode card = card(bob.container);
         bobMakes(() -> Conflict.CROSSED_MOVE.his.accept(bob.container));
         bobMakes(() -> card.set("title", TreeContent.of("his")));
         adaSaves(Conflict.CROSSED_MOVE.hers);
+        if (destinationRemoved) {
+            adaSaves(hers -> column(hers, 0).remove(0, 1));
+        }
         bob.container.connect();
         settle();
 
         assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-move");
-        assertThat(column(ada.container, 0).get(1).value("title")).isEqualTo(HIS);
+        assertThat(column(ada.container, 0).children().getLast().value("title")).isEqualTo(HIS);
     }
 
     @Test
@@ -444,6 +499,32 @@ class LateEditsTest {
             assertThat(user.events(ContainerEvent.Nacked.class)).isEmpty();
             assertThat(state(user.container)).isEqualTo(state(ada.container));
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void theUndoOfAMoveIntoARemovedColumnIsReturned(boolean treeHistory, boolean offline) {
+        Runnable undo = movesCard(bob.container, treeHistory);
+        holdBob(offline);
+        bobMakes(undo);
+        List<JsonValue> saved = adaSaves(hers -> root(hers).remove(0, 1));
+        releaseBob(offline);
+
+        assertState(saved, bob.container);
+        assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-move");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void theRemovalOfAColumnToWhichAnUndoHasMovedACardIsReturned(boolean treeHistory, boolean offline) {
+        Runnable undo = movesCard(ada.container, treeHistory);
+        holdBob(offline);
+        bobMakes(() -> root(bob.container).remove(0, 1));
+        List<JsonValue> saved = adaSaves(hers -> undo.run());
+        releaseBob(offline);
+
+        assertState(saved, bob.container);
+        assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-removal");
     }
 
     @Test
@@ -559,6 +640,37 @@ class LateEditsTest {
         return state;
     }
 
+    /* Moves the card to the second column, and returns the undo. */
+    private Runnable movesCard(Container container, boolean treeHistory) {
+        Runnable undo;
+        if (treeHistory) {
+            undo = tree(container).history(1)::undo;
+        } else {
+            UndoRedoStackManager stacks = new UndoRedoStackManager(container);
+            stacks.track(tree(container));
+            undo = stacks::undoOperation;
+        }
+        column(container, 1).move(0, column(container, 0), 0, 1);
+        settle();
+        return undo;
+    }
+
+    private void holdBob(boolean offline) {
+        if (offline) {
+            bob.container.disconnect();
+        } else {
+            bob.link.pauseUp(true);
+        }
+    }
+
+    private void releaseBob(boolean offline) {
+        if (offline) {
+            bob.container.connect();
+        } else {
+            bob.link.resume();
+        }
+    }
+
     private static void inForm(SharedObject<?, ?> structure, Runnable write) {
         marked(structure, Marks.OF_FORM, write);
     }
@@ -621,6 +733,18 @@ class LateEditsTest {
 
     private static SharedMap map(Container container) {
         return container.object("map", SharedMap.TYPE);
+    }
+
+    private static SharedString body(Container container) {
+        return container.object("body", SharedString.TYPE);
+    }
+
+    private static SharedString footnote(Container container) {
+        return text(container, Objects.requireNonNull(body(container).getPropertiesAtPosition(1).get("footnote")));
+    }
+
+    private static SharedOrMap entries(Container container) {
+        return container.object("entries", SharedOrMap.REGISTER);
     }
 
     private static SharedCell cell(Container container) {

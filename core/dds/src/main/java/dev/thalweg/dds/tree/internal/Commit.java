@@ -132,11 +132,14 @@ public final class Commit {
         return steps;
     }
 
-    /** Returns its moves that have left their nodes in a cycle. It must be applied. */
+    /**
+     * Returns its moves that have left their nodes in a cycle. It must be applied. Operations address a removed node by its
+     * last place, so a move into a node that was removed from the moved one counts, too.
+     */
     List<Step> movesInCycle() {
         List<Step> moves = new ArrayList<>(0);
         for (Step step : steps()) {
-            if (step.moves() && step.node != null && step.node.climb(null, false) == null) {
+            if (step.moves() && step.node != null && step.node.climb(null, true) == null) {
                 moves.add(step);
             }
         }

@@ -26,15 +26,19 @@ final class CommitEffects {
         this.effects = effects;
         for (Step step : steps(commit)) {
             Node taken = step.removes();
-            if (taken != null && forest.inDocument(taken)) {
+            if (taken != null && (forest.inDocument(taken) || isIn(gone, taken))) {
                 removed.add(taken);
             }
-            // Such a removal is not checked for a node that has left it again.
-            if (step.node != null && step.node != taken && (forest.inDocument(step.node)
-                    || step.moves() && step.node.placed() && gone.contains(step.node.climb(null, false)))) {
+            if (step.node != null && step.node != taken
+                    && (forest.inDocument(step.node) || step.moves() && isIn(gone, step.node))) {
                 moved.add(step.node);
             }
         }
+    }
+
+    /* Such a removal is not checked for a node that has left it again, so the commit that takes the node out must be. */
+    private static boolean isIn(Set<@Nullable Node> gone, Node node) {
+        return node.placed() && gone.contains(node.climb(null, false));
     }
 
     /** Reports the effects of the last commit of the trunk. */
