@@ -28,6 +28,11 @@ export class Network {
     constructor() {
         const deliver = (task: () => void) => (this.#held ? this.#held.push(task) : task());
         this.webSocket = class extends WebSocket {
+            constructor(url: string) {
+                // Compression would take a third of the time.
+                super(url, { perMessageDeflate: false });
+            }
+
             override send(data: string): void {
                 deliver(() => this.readyState === WebSocket.OPEN && super.send(data));
             }

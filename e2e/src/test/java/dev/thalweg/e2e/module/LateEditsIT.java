@@ -7,11 +7,9 @@ import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Some sessions of {@code ./dev bench late}, in which users remove, replace, move, undo and restore apart from each other. */
-@Tag("gate")
 class LateEditsIT {
     @Test
     void noValueIsDestroyed() throws IOException {
