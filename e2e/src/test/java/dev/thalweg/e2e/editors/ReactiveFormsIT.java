@@ -46,6 +46,8 @@ class ReactiveFormsIT extends OrderForms {
         ada.evaluate("opened.set(true)");
         assertThat(control(ada, "limit")).hasValue("10");
         ada.keyboard().press("Enter");
+        assertThat(ada.getByText("changed to “Savings”")).isVisible();
+        ada.keyboard().press("Enter");
         ada.locator("[value=business]").check();
         type(control(ada, "limit"), "77");
         ada.keyboard().press("Escape");
