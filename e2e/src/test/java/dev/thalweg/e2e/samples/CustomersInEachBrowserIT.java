@@ -62,8 +62,10 @@ class CustomersInEachBrowserIT {
                 .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
                 .limit(Duration.ofMinutes(5)).start()) {
             page.open(sample.awaitLine("Open ") + "customers/3");
-            execute("username.value = 'ada'; password.value = '" + PASSWORD
-                    + "'; setTimeout(() => document.forms[0].submit())");
+            type("#username", "ada");
+            type("#password", PASSWORD);
+            page.press("Enter");
+            expect("location.pathname", "/customers/3");
             expect(STATUS, "Saved");
             fillInTheInvalidRow();
             correctIt();
