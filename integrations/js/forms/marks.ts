@@ -10,6 +10,11 @@ import type { ReturnedValue } from "../stores/typed.js";
 import type { Answer, Problem } from "./options.js";
 import { DISMISS, RETURNED } from "./problems.js";
 
+const ANSWERS_LOOK = `
+span:where(.thalweg-answers, .thalweg-error[data-thalweg-added]:has(+ .thalweg-answers)) {
+    margin-block: 0; padding: 0.25em 0.6em; border-inline-start: 3px solid var(--thalweg-border, GrayText);
+}`;
+
 /* The controls that a form has disabled. It never enables those that the application has disabled. */
 const disabled = new WeakSet<Element>();
 const DISABLED = "data-thalweg-disabled";
@@ -169,7 +174,7 @@ export class Note {
                 this.#answers[index]?.choose();
             })]));
             insertAfter(this.#element, this.#buttons);
-            addLook(this.#buttons);
+            addLook(this.#buttons, ANSWERS_LOOK);
         }
     }
 

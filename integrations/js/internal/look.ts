@@ -14,12 +14,12 @@ dialog:where(.thalweg-removed, .thalweg-unsaved) {
 :where(.thalweg-removed, .thalweg-unsaved, .thalweg-answers, .thalweg-returned) > button {
     padding: 0.2em 0.7em; border: 1px solid var(--thalweg-border, GrayText); border-radius: calc(var(--thalweg-radius, 10px) * 0.6);
     background: var(--thalweg-surface, Canvas); color: var(--thalweg-text, CanvasText); font: inherit;
-}
-[data-thalweg-removing] { opacity: 0.6; }
-[data-thalweg-removing], [data-thalweg-removing] :is(input, textarea, select) { text-decoration: line-through; }
-span:where(.thalweg-answers, .thalweg-error[data-thalweg-added]:has(+ .thalweg-answers)) {
-    margin-block: 0; padding: 0.25em 0.6em; border-inline-start: 3px solid var(--thalweg-border, GrayText);
 }`;
 
-/** Adds the rules to the page, or to the shadow tree of an element that is in it. */
-export const addLook = (element: Element): void => addStyle({ dom: element, root: element.getRootNode() as Document | ShadowRoot }, RULES);
+/**
+ * Adds the rules to the page, or to the shadow tree of an element that is in it.
+ *
+ * @param further rules that only the caller needs
+ */
+export const addLook = (element: Element, further = ""): void =>
+    addStyle({ dom: element, root: element.getRootNode() as Document | ShadowRoot }, RULES + further);

@@ -66,7 +66,7 @@ export class KeptValues {
     #awaited = 0;
 
     /** @param folder continues the keys of records that are not those of forms, and ends with a slash */
-    constructor(private readonly container: Container, private readonly folder = "") {
+    constructor(readonly container: Container, private readonly folder = "") {
         if (hasStore(container) && !container.disposed) {
             container.on("closed", ({ reason }) => {
                 if (reason === CLEARED) {
@@ -77,24 +77,16 @@ export class KeptValues {
         }
     }
 
-    /* Returns the id of the user once the container has had a token, and also after it has closed. */
-    #user(): string | undefined {
+    /** Returns the id of the user once the container has had a token, and also after it has closed. */
+    user(): string | undefined {
         const { container } = this;
         return (this.#userId ??= container.disposed ? undefined : ifString(container.user["id"]) ?? container.audience.myself()?.id);
-    }
-
-    /** Whether an earlier container may have another user or tenant. If it has the same one after all, `take` finds its values. */
-    isForeign(other: KeptValues): boolean {
-        const differ = (read: (each: KeptValues) => unknown) => new Set([read(this), read(other)].filter(Boolean)).size > 1;
-        const isUnknown = !hasStore(this.container) && this.#user() === undefined && other.#user() !== undefined;
-        return isUnknown || differ((each) => each.#user())
-            || [storagePrefixOf, tenantOf].some((read) => differ(({ container }) => read(container)));
     }
 
     #use<T>(action: (storage: Storage, prefix: string) => T): T | undefined {
         const { container } = this;
         const stored = hasStore(container);
-        const user = this.#user();
+        const user = this.user();
         this.#prefix ??= stored ? storagePrefixOf(container) : user && tabPrefix(user, container.id, tenantOf(container));
         try {
             const storage = globalThis.document?.defaultView?.[stored ? "localStorage" : "sessionStorage"];
@@ -161,7 +153,7 @@ export class KeptValues {
     take(inUse: () => readonly (KeptValues | undefined)[] | undefined, receive: (value: Kept) => void): boolean {
         return this.#use((storage, prefix) => {
             // Earlier releases did not record the tenant in the storage of a tab, so their values may belong to another one.
-            const earlier = tabPrefix(this.#user(), this.container.id);
+            const earlier = tabPrefix(this.user(), this.container.id);
             const isOther = (key: string) => key.startsWith(earlier) && !isMultiTenant() && this.folder === ""
                 || key.startsWith(prefix) && (this.folder !== "" || !key.includes("/", prefix.length)) && key !== prefix + this.#id;
             const hooks = workHooksOf(this.container);
@@ -194,4 +186,12 @@ export class KeptValues {
             return own.length === others.length || hooks?.owner?.() !== undefined;
         }) ?? false;
     }
+}
+
+/** Whether an earlier container may have another user or tenant. If it has the same one after all, `take` finds its values. */
+export function isForeign(present: KeptValues, earlier: KeptValues): boolean {
+    const differ = (read: (each: KeptValues) => unknown) => new Set([read(present), read(earlier)].filter(Boolean)).size > 1;
+    const isUnknown = !hasStore(present.container) && present.user() === undefined && earlier.user() !== undefined;
+    return isUnknown || differ((each) => each.user())
+        || [storagePrefixOf, tenantOf].some((read) => differ(({ container }) => read(container)));
 }
