@@ -150,8 +150,12 @@ class SpringRecordsIT {
         await().atMost(LIMIT).untilAsserted(this::checkValues);
         assertThat(returned).extracting(UnsentEdit::reason).anyMatch(reason -> reason.contains("changed the schema"))
                 .anyMatch(reason -> reason.contains("no column"));
+        assertThat(application.log()).as("no instance has committed an edit that it could not store")
+                .doesNotContain("has taken over the document");
+        assertThat(returned).as("the returned comments").noneMatch(edit -> edit.operation().toJson().contains("Net?"));
         SharedDocument<Page> dee = open("dee");
         assertThat(dee.<Integer>read(page -> page.comments().threads(Target.of("form", "", "weight")).size()))
+                .as("the threads at %d; their author is at %d", dee.sequenceNumber(), cy.sequenceNumber())
                 .isEqualTo(releases.size());
         for (String field : List.of("name", "note", "weight", "height")) {
             assertThat(dee.<String>read(page -> page.form().root().value(field).toJson()).replace("\"", ""))

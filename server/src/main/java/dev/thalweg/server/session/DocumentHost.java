@@ -29,4 +29,9 @@ public interface DocumentHost {
      * @param millis time over which this is distributed evenly, document by document
      */
     CompletableFuture<Void> stop(String reason, long millis);
+
+    /** Returns whether the edits of a document are committed elsewhere before they are stored. Not API. */
+    default boolean writesThrough(DocumentKey key) {
+        return false;
+    }
 }

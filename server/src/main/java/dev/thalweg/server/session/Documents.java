@@ -108,6 +108,11 @@ public final class Documents implements DocumentHost {
     }
 
     @Override
+    public boolean writesThrough(DocumentKey key) {
+        return context.replicas().writeThroughOf(key) != null;
+    }
+
+    @Override
     public CompletableFuture<Void> close(DocumentKey key, String reason) {
         CompletableFuture<Void> end = new CompletableFuture<>();
         Entry entry = entries.get(key);

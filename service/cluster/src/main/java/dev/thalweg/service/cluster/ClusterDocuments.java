@@ -256,10 +256,11 @@ final class ClusterDocuments implements DocumentHost {
 
     /**
      * Closes a document of this node, so that another one can continue it. While this node stops, the document remains
-     * open until it has a new owner, because the cluster needs some time to find one.
+     * open until it has a new owner, because the cluster needs some time to find one. A linked document does not: the
+     * new owner would keep an edit out of the log that the tables have already, and its author would repeat it.
      */
     CompletableFuture<Void> release(DocumentKey key) {
-        if (stopping) {
+        if (stopping && !local.writesThrough(key)) {
             moving.add(key);
             return CompletableFuture.completedFuture(null);
         }
