@@ -347,7 +347,7 @@ class StatusAndHistoryIT extends OrderForms {
         steps.filter(new Locator.FilterOptions().setHasText("removed")).getByLabel("Take back this change").click();
         assertThat(differences.first()).containsText("Added: “saw”");
         assertThat(differences.nth(1)).containsText("of “saw”");
-        assertThat(latest.locator(".thalweg-card")).containsText("This takes back changes by Bob.");
+        assertThat(latest.locator(".thalweg-card")).containsText("This takes back changes by Bob <img src=x>.");
         button("Restore").click();
         assertThat(page.locator(".thalweg-result")).hasText("The change was taken back.");
         assertThat(steps.first()).hasText("Ada added “saw” to Lines");
