@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.ThreadMXBean;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
@@ -23,6 +24,7 @@ import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresStore;
 import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.storage.GitBlob;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,6 +192,20 @@ class CompressedStorageTest {
         sql("UPDATE op_segment SET bytes = substr(bytes, 1, 30)");
         assertThatThrownBy(() -> store.messages(KEY, 0, 9, 9)).isInstanceOf(StoreException.class)
                 .hasMessageContaining("operations 1 to 499").hasMessageContaining("is damaged");
+    }
+
+    @Test
+    void readingOneMessageAllocatesLessThanItsSegmentHas() throws Exception {
+        open("sqlite");
+        create(1001);
+        assertThat(compress()).isTrue();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        assertThat(store.messages(KEY, 9, 11, 1)).isEqualTo(messages(10, 1));
+        long before = threads.getCurrentThreadAllocatedBytes();
+        List<LoggedMessage> found = store.messages(KEY, 499, 501, 1);
+        long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        assertThat(found).isEqualTo(messages(500, 1));
+        assertThat(allocated).isLessThan(sql("SELECT sum(length) FROM op_segment"));
     }
 
     @Test

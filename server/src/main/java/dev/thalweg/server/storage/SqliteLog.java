@@ -38,7 +38,7 @@ final class SqliteLog {
                             SqliteStore.named(statement, document);
                             statement.setInt(3, after);
                             try (ResultSet row = statement.executeQuery()) {
-                                return row.next() ? Segment.read(row, document) : null;
+                                return row.next() ? Segment.read(row, document, range) : null;
                             }
                         }));
     }

@@ -19,9 +19,17 @@ public record LogRange(boolean quorum, int after, int before, int limit, long ch
     /** The segments of a document. */
     @FunctionalInterface
     public interface Segments {
-        /** Returns the messages of the first segment that ends after a sequence number, or null if there is none. */
+        /**
+         * Returns the messages of the first segment that ends after a sequence number, or null if there is none. Those that
+         * are not requested may be missing, except for the last one.
+         */
         @Nullable
         List<LoggedMessage> after(int sequenceNumber) throws StoreException;
+    }
+
+    /** Returns whether a message is requested, unless the limits are reached before it. */
+    boolean includes(int sequenceNumber, boolean shapesQuorum) {
+        return after < sequenceNumber && sequenceNumber < before && (shapesQuorum || !quorum);
     }
 
     /** Returns the end of a query for {@link Segments#after}, with that sequence number as its parameter. */

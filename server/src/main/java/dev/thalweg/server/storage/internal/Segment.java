@@ -2,7 +2,10 @@ package dev.thalweg.server.storage.internal;
 
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -27,6 +30,7 @@ public final class Segment {
     private static final int MAX_CHARACTERS = 1024 * 1024;
     /* Deflate looks back 32 KiB, so a larger minimum would hardly compress better. */
     private static final int MIN_MESSAGES = 100;
+    private static final LogRange ALL = new LogRange(false, -1, Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MAX_VALUE);
 
     private final int first;
     private final int last;
@@ -68,30 +72,37 @@ public final class Segment {
     }
 
     /**
-     * Returns the messages of a row with the {@link #COLUMNS}.
+     * Returns those messages of a row with the {@link #COLUMNS} that a range asks for, and always the last one. A request
+     * for the history reads single messages of many segments.
      *
      * @throws SQLException also if it is damaged
      */
-    public static List<LoggedMessage> read(ResultSet row, DocumentKey document) throws SQLException {
-        return read(row, " of " + document);
+    public static List<LoggedMessage> read(ResultSet row, DocumentKey document, LogRange range) throws SQLException {
+        return read(row, " of " + document, range);
     }
 
-    private static List<LoggedMessage> read(ResultSet row, String owner) throws SQLException {
+    private static List<LoggedMessage> read(ResultSet row, String owner, LogRange range) throws SQLException {
         int first = row.getInt(1);
         int last = row.getInt(2);
         String what = "the segment with the operations " + first + " to " + last + owner;
-        ByteBuffer in = ByteBuffer.wrap(Deflate.inflate(row.getBytes(3), what));
-        List<LoggedMessage> messages = new ArrayList<>();
-        while (in.hasRemaining()) {
-            boolean quorum = in.get() != 0;
-            byte[] json = new byte[in.getInt()];
-            in.get(json);
-            messages.add(new LoggedMessage(first + messages.size(), quorum, new String(json, StandardCharsets.UTF_8)));
-        }
-        if (messages.isEmpty() || messages.size() != last - first + 1) {
-            throw new SQLException(what + " is damaged: it has " + messages.size());
-        }
-        return messages;
+        return Deflate.inflate(row.getBytes(3), what, original -> {
+            DataInputStream in = new DataInputStream(new BufferedInputStream(original));
+            List<LoggedMessage> messages = new ArrayList<>();
+            int number = first;
+            for (int flag = in.read(); flag >= 0; flag = in.read(), number++) {
+                int length = Math.max(0, in.readInt());
+                if (number == last || range.includes(number, flag != 0) && messages.size() < range.limit()) {
+                    messages.add(new LoggedMessage(number, flag != 0,
+                            new String(in.readNBytes(length), StandardCharsets.UTF_8)));
+                } else {
+                    in.skipNBytes(length);
+                }
+            }
+            if (messages.isEmpty() || number != last + 1) {
+                throw new IOException("it has " + (number - first));
+            }
+            return messages;
+        });
     }
 
     /**
@@ -146,7 +157,7 @@ public final class Segment {
                         next++;
                         continue;
                     }
-                    stored = read(row, "");
+                    stored = read(row, "", ALL);
                 }
                 int first = stored.getFirst().sequenceNumber();
                 for (; next < messages.size() && messages.get(next).sequenceNumber() < first + stored.size(); next++) {
@@ -198,7 +209,7 @@ public final class Segment {
                 while (row.next()) {
                     count += row.getInt(2) - row.getInt(1) + 1;
                     if (row.getInt(2) >= end) {
-                        kept = read(row, "").stream().filter(message -> message.sequenceNumber() >= end).toList();
+                        kept = read(row, "", ALL).stream().filter(message -> message.sequenceNumber() >= end).toList();
                     }
                 }
             }

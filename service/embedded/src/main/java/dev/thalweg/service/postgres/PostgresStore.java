@@ -178,7 +178,7 @@ public final class PostgresStore
                         + range.segmentCondition(), statement -> {
                             named(statement, document);
                             statement.setInt(3, after);
-                        }, row -> Segment.read(row, document)));
+                        }, row -> Segment.read(row, document, range)));
     }
 
     private List<LoggedMessage> rows(DocumentKey document, LogRange range) throws StoreException {
