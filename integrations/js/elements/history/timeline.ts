@@ -117,7 +117,9 @@ export class Timeline {
 
     async #preload(periods: readonly EditingPeriod[]): Promise<void> {
         this.changed();
-        const limit = this.inSight ? PRELOADED_OPERATIONS : PRELOADED_OUT_OF_SIGHT;
+        // The end of a long session has no summary before it, so the service would replay up to thousands of operations.
+        const isShort = periods.every(({ from, sequenceNumber }) => sequenceNumber - from <= PRELOADED_OUT_OF_SIGHT);
+        const limit = this.inSight ? PRELOADED_OPERATIONS : isShort ? PRELOADED_OUT_OF_SIGHT : 0;
         // The list is useful without them, and a row reports the failure when the user opens it.
         await this.loadEdits(periods.filter(({ from }) => periods[0]!.sequenceNumber - from <= limit))
             .catch((error: unknown) => console.warn("Thalweg:", error));
