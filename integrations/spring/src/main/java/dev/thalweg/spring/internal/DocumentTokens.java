@@ -71,12 +71,10 @@ public final class DocumentTokens {
          */
         List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes, boolean endsRequest);
 
-        /**
-         * Called instead for the contents that a page requests beside its token.
-         *
-         * @throws ServiceException if it cannot be opened
-         */
-        default void prepareContents(@Nullable String tenantId, String documentId) {}
+        /** Does the same for the contents that a page requests beside its token. */
+        default List<String> prepareContents(@Nullable String tenantId, String documentId, List<String> scopes) {
+            return prepare(tenantId, documentId, scopes, true);
+        }
     }
 
     /** What a grant is for. */
@@ -261,12 +259,9 @@ public final class DocumentTokens {
         }
         try {
             // Last, because the authorizer may need the connection that this releases.
-            List<String> permitted = scopes;
-            if (use == Use.CONTENTS) {
-                preparation.prepareContents(access.tenantId(), documentId);
-            } else {
-                permitted = preparation.prepare(access.tenantId(), documentId, scopes, use == Use.TOKEN);
-            }
+            List<String> permitted = use == Use.CONTENTS
+                    ? preparation.prepareContents(access.tenantId(), documentId, scopes)
+                    : preparation.prepare(access.tenantId(), documentId, scopes, use == Use.TOKEN);
             return new Grant(access.tenantId(), access.user(), internal ? scopes : permitted, access.signer());
         } catch (ServiceException e) {
             throw new Refusal(e.failure().code(), e.failure().message());

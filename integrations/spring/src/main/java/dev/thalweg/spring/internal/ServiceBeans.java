@@ -259,8 +259,8 @@ public final class ServiceBeans {
                     }
 
                     @Override
-                    public void prepareContents(@Nullable String tenantId, String id) {
-                        links.getObject().prepareContents(tenantId, id);
+                    public List<String> prepareContents(@Nullable String tenantId, String id, List<String> scopes) {
+                        return links.getObject().prepareContents(tenantId, id, scopes);
                     }
                 });
     }

@@ -41,13 +41,11 @@ import org.springframework.util.DigestUtils;
 public final class RowLinks implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     private static final int POLL_MILLIS = 1000;
-    /* Less than a user needs to save a row and to load its page again. */
-    private static final Duration SHARED_FOR = Duration.ofMillis(100);
 
     private final ApplicationContext context;
     private final Map<String, LinkDefinition> definitions = new LinkedHashMap<>();
     private final Map<DocumentKey, OpenForm> open = new ConcurrentHashMap<>();
-    private final SharedPreparations preparations = new SharedPreparations(SHARED_FOR);
+    private final SharedPreparations preparations = new SharedPreparations(Duration.ofMillis(POLL_MILLIS));
     private final LinkThreads threads;
     private final int phase;
     private volatile boolean attached;
@@ -185,37 +183,30 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
      */
     public List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes,
             boolean endsRequest) {
+        return prepare(tenantId, documentId, scopes, endsRequest ? SharedPreparations.Request.TOKEN : null);
+    }
+
+    /** Does the same for the contents that a page requests beside its token. */
+    public List<String> prepareContents(@Nullable String tenantId, String documentId, List<String> scopes) {
+        return prepare(tenantId, documentId, scopes, SharedPreparations.Request.CONTENTS);
+    }
+
+    private List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes,
+            SharedPreparations.@Nullable Request ofPage) {
         RunningLink link = linkOf(documentId);
         if (link == null) {
             return scopes;
         }
-        DocumentKey document = key(tenantId, documentId);
-        if (!endsRequest) {
-            return existing(link.prepare(document.tenantId(), documentId, scopes));
-        }
-        // Otherwise such requests can hold all connections while each waits for a second one.
-        RequestConnections.release();
-        return existing(preparations.run(document, () -> link.prepare(document.tenantId(), documentId, scopes)));
-    }
-
-    /** Does the same for a page that only reads the contents, unless that has just been done for a token. */
-    public void prepareContents(@Nullable String tenantId, String documentId) {
-        RunningLink link = linkOf(documentId);
-        if (link != null) {
-            DocumentKey document = key(tenantId, documentId);
+        String tenant = tenantId == null ? context.getBean(EmbeddedService.class).tenant() : tenantId;
+        List<String> permitted;
+        if (ofPage == null) {
+            permitted = link.prepare(tenant, documentId, scopes);
+        } else {
+            // Otherwise such requests can hold all connections while each waits for a second one.
             RequestConnections.release();
-            if (!preparations.await(document)) {
-                var unused = existing(link.prepare(document.tenantId(), documentId, List.of()));
-            }
+            permitted = preparations.run(ofPage, new DocumentKey(tenant, documentId), scopes,
+                    () -> link.prepare(tenant, documentId, scopes));
         }
-    }
-
-    private DocumentKey key(@Nullable String tenantId, String documentId) {
-        return new DocumentKey(tenantId == null ? context.getBean(EmbeddedService.class).tenant() : tenantId,
-                documentId);
-    }
-
-    private static List<String> existing(@Nullable List<String> permitted) {
         if (permitted == null) {
             throw new ServiceException(Failure.permanent(403, "This record does not exist or has been deleted"));
         }

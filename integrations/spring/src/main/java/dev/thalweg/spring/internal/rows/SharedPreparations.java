@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.server.storage.DocumentKey;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,12 +12,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the request for the contents of a document rely on that for its token. A page sends both at once, and each would
- * load the document and read its rows. Thread-safe.
+ * Lets the requests for a token and for the contents of a document share one preparation. A page sends both at once, and
+ * each would load the document and read its rows. Thread-safe.
  */
 final class SharedPreparations {
-    /* Whether the preparation has found the rows, and has succeeded. */
-    private final Map<DocumentKey, CompletableFuture<Boolean>> recent = new ConcurrentHashMap<>();
+    /** The two requests of a page. */
+    enum Request {
+        TOKEN, CONTENTS
+    }
+
+    private record Key(DocumentKey document, List<String> scopes) {}
+
+    /** @param permitted is null if the preparation has failed, or has found no rows */
+    private record Offer(Request by, CompletableFuture<@Nullable List<String>> permitted) {}
+
+    private final Map<Key, Offer> offers = new ConcurrentHashMap<>();
     private final Executor expiry;
 
     /** @param maxAge since its beginning, for which a preparation is shared */
@@ -24,23 +34,36 @@ final class SharedPreparations {
         expiry = CompletableFuture.delayedExecutor(maxAge.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
     }
 
-    /** Runs the preparation for a token, which returns null if the rows are missing. */
-    <T> @Nullable T run(DocumentKey document, Supplier<@Nullable T> preparation) {
-        CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
-        recent.put(document, succeeded);
-        expiry.execute(() -> recent.remove(document, succeeded));
-        T result = null;
-        try {
-            result = preparation.get();
-            return result;
-        } finally {
-            succeeded.complete(result != null);
+    /**
+     * Runs a preparation, or waits for a recent one of the other request that nobody else has used.
+     *
+     * @param preparation returns the permitted scopes, or null if the rows are missing
+     */
+    @Nullable
+    List<String> run(Request request, DocumentKey document, List<String> scopes,
+            Supplier<@Nullable List<String>> preparation) {
+        Key key = new Key(document, List.copyOf(scopes));
+        Offer own = new Offer(request, new CompletableFuture<>());
+        Offer other;
+        synchronized (this) {
+            other = offers.put(key, own);
+            if (other != null && other.by() != request) {
+                offers.remove(key);
+            }
         }
-    }
-
-    /** Waits for a recent preparation of a document. Returns false if there is none, or if it has not succeeded. */
-    boolean await(DocumentKey document) {
-        CompletableFuture<Boolean> succeeded = recent.get(document);
-        return succeeded != null && succeeded.join();
+        if (other != null && other.by() != request) {
+            // A token that has been issued may be one of the previous page, which asks for further ones.
+            boolean isOver = other.by() == Request.TOKEN && other.permitted().isDone();
+            List<String> shared = isOver ? null : other.permitted().join();
+            return shared != null ? shared : preparation.get();
+        }
+        expiry.execute(() -> offers.remove(key, own));
+        List<String> permitted = null;
+        try {
+            permitted = preparation.get();
+            return permitted;
+        } finally {
+            own.permitted().complete(permitted);
+        }
     }
 }
