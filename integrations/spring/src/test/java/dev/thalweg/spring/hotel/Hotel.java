@@ -10,6 +10,9 @@ import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.Inheritance;
 import jakarta.persistence.InheritanceType;
+import jakarta.persistence.JoinColumn;
+import jakarta.persistence.JoinTable;
+import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.PrePersist;
@@ -53,6 +56,9 @@ public final class Hotel {
         public String notes;
         @ElementCollection
         public List<String> wishes;
+        @ManyToMany
+        @JoinTable(name = "alternative", joinColumns = @JoinColumn(name = "booking"), inverseJoinColumns = @JoinColumn(name = "room"))
+        public List<Room> alternatives;
     }
 
     @Entity(name = "Guest")

@@ -53,21 +53,29 @@ final class ElementCounts {
         rows.put(new Target(persister.getRole(), key), lockAndCount(persister, key, " nowait"));
     }
 
-    /** Returns false if Hibernate is about to rewrite a collection that has changed since it was loaded. */
-    boolean beforeUpdate(CollectionPersister persister, PersistentCollection<?> list) {
-        current = null;
-        int loaded = switch (list.wasInitialized() ? list.getStoredSnapshot() : null) {
+    /** Returns whether Hibernate will update a collection by deleting all its rows. */
+    static boolean isRewritten(CollectionPersister persister, PersistentCollection<?> list) {
+        return loaded(list) > 0 && canCount(persister) && (list.empty() || list.needsRecreate(persister));
+    }
+
+    private static int loaded(PersistentCollection<?> list) {
+        return switch (list.wasInitialized() ? list.getStoredSnapshot() : null) {
             case Collection<?> elements -> elements.size();
             case Map<?, ?> elements -> elements.size();
             case null, default -> 0;
         };
-        if (loaded == 0 || !canCount(persister) || !(list.empty() || list.needsRecreate(persister))) {
+    }
+
+    /** Returns false if Hibernate is about to rewrite a collection that has another size than when it was loaded. */
+    boolean beforeUpdate(CollectionPersister persister, PersistentCollection<?> list) {
+        current = null;
+        if (!isRewritten(persister, list)) {
             return true;
         }
         Target target = target(list);
         long now = lockAndCount(persister, target.key(), "");
         current = new Rewrite(persister, target, now, statistics(persister));
-        return now == loaded || now == rows.getOrDefault(target, -1L);
+        return now == loaded(list) || now == rows.getOrDefault(target, -1L);
     }
 
     /** Returns false if the rewrite has deleted an element that was committed after {@link #beforeUpdate}. */

@@ -13,7 +13,9 @@ import org.hibernate.dialect.MariaDBDialect;
 import org.hibernate.dialect.MySQLDialect;
 import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.metamodel.mapping.ForeignKeyDescriptor;
 import org.hibernate.metamodel.mapping.JdbcMapping;
+import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.persister.entity.UnionSubclassEntityPersister;
 
@@ -72,6 +74,17 @@ final class EntityLocks {
         if (dialect instanceof PostgreSQLDialect || dialect instanceof MySQLDialect || dialect instanceof H2Dialect) {
             String clause = dialect instanceof PostgreSQLDialect ? "for no key update" : "for update";
             tables(persister).forEach(table -> lockWithSql(session, table, List.of(key), clause, Kind.UPDATE));
+        }
+    }
+
+    /** Locks the existing elements of a collection with a table of its own. {@link ElementCounts} does so in PostgreSQL. */
+    static void lockElements(SessionImplementor session, CollectionPersister list, Object key, Kind kind) {
+        Dialect dialect = session.getJdbcServices().getDialect();
+        ForeignKeyDescriptor owner = list.getAttributeMapping().getKeyDescriptor();
+        if (dialect instanceof MySQLDialect || dialect instanceof H2Dialect) {
+            lockWithSql(session, new KeyColumn(owner.getKeyTable(),
+                    owner.getKeyPart().getSelectable(0).getSelectionExpression(), owner.getSingleJdbcMapping()),
+                    List.of(key), "for update", kind);
         }
     }
 

@@ -110,7 +110,7 @@ final class WriteLocks {
         return counts != null;
     }
 
-    /** Locks the elements of a list that Hibernate will rewrite, if they are counted. Call it before any entity is changed. */
+    /** Locks the elements of a list that Hibernate will rewrite. Call it before any entity is changed. */
     void lockElements(EntityMapping.Keyed owner, String key, String attribute) {
         Object typed = RowStore.parse(owner.keyType(), key);
         if (typed != null && persister(owner).findAttributeMapping(attribute) instanceof PluralAttributeMapping list
@@ -120,11 +120,24 @@ final class WriteLocks {
     }
 
     private void lockElements(CollectionPersister list, Object key) {
-        if (counts != null && ElementCounts.canCount(list)) {
-            counts.lock(list, key);
+        if (ElementCounts.canCount(list)) {
+            locked.add(new Target(list.getRole(), key));
+            if (counts != null) {
+                counts.lock(list, key);
+            } else {
+                lockWithOwner(list, key, EntityLocks.Kind.CHANGE);
+            }
             // An owner may have been loaded with its list.
             entities.clear();
         }
+    }
+
+    /* In MariaDB, the lock of the owner keeps out new elements. */
+    private void lockWithOwner(CollectionPersister list, Object key, EntityLocks.Kind kind) {
+        if (list.getAttributeMapping().getKeyDescriptor().getTargetPart().isEntityIdentifierMapping()) {
+            EntityLocks.lockForUpdate(session, list.getOwnerEntityPersister(), key);
+        }
+        EntityLocks.lockElements(session, list, key, kind);
     }
 
     /** Runs work that flushes. If it has written outdated rows, that replaces its own result, which may depend on them. */
@@ -184,10 +197,23 @@ final class WriteLocks {
             CollectionPersister persister = model.getCollectionDescriptor(list.getRole());
             changed(target(persister.getOwnerEntityPersister(), session.getIdentifier(list.getOwner())),
                     persister.getAttributeMapping().getAttributeName());
-            if (counts != null && !counts.beforeUpdate(persister, list)) {
+            if ((counts != null && !counts.beforeUpdate(persister, list)) || hasOtherElements(persister, list)) {
                 outdated(list);
             }
         }
+    }
+
+    /* Locks and compares a list that only a hook changes. The counts have locked it already. */
+    private boolean hasOtherElements(CollectionPersister persister, PersistentCollection<?> list) {
+        Target target = ElementCounts.target(list);
+        if (!ElementCounts.isRewritten(persister, list) || !LoadedElements.canCompare(persister, list)
+                || !locked.add(target)) {
+            return false;
+        }
+        if (counts == null) {
+            lockWithOwner(persister, target.key(), EntityLocks.Kind.UPDATE);
+        }
+        return LoadedElements.isOutdated(entities, persister, list);
     }
 
     void afterUpdate(PersistentCollection<?> list) {

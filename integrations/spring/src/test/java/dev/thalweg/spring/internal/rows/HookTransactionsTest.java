@@ -50,11 +50,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
@@ -264,8 +268,68 @@ abstract class HookTransactionsTest {
         }
         resume.complete(true);
         result(form.synced());
-        assertThat(sql.queryForList("select wishes from booking_wishes where booking_id = ?", String.class, key))
-                .containsExactlyInAnyOrder("view", "cot", "quiet");
+        assertThat(wishes()).containsExactlyInAnyOrder("view", "cot", "quiet");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"select 1 | view | 1",
+        "update booking_wishes set wishes = 'cot' where booking_id = KEY | cot | 2"})
+    void aHookThatAddsToAListRevertsNoElementOfAJob(String job, String element, int attempts) {
+        sql.update("insert into booking_wishes (booking_id, wishes) values (?, 'view')", key);
+        var form = open(key);
+        AtomicInteger calls = new AtomicInteger();
+        around((booking, edit, write) -> {
+            edit.run();
+            if (!booking.wishes.isEmpty() && calls.incrementAndGet() == 1) {
+                result(inAnotherThread(job.replace("KEY", "" + key)));
+            }
+            booking.wishes.add("quiet");
+        });
+        save(form, set("night", 2));
+        assertThat(wishes()).containsExactlyInAnyOrder(element, "quiet");
+        assertThat(calls).hasValue(attempts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHookThatAddsToAListOfEntitiesIsRepeatedOnlyAfterAJob(boolean jobRuns) {
+        sql.update("insert into alternative (booking, room) values (?, ?)", key, key);
+        var form = open(key);
+        AtomicInteger calls = new AtomicInteger();
+        around((booking, edit, write) -> {
+            edit.run();
+            if (!booking.alternatives.isEmpty() && calls.incrementAndGet() == 1 && jobRuns) {
+                result(inAnotherThread("update alternative set room = room + 1 where booking = " + key));
+            }
+            booking.alternatives.add(entities.getReference(Room.class, key));
+        });
+        save(form, set("night", 2));
+        assertThat(sql.queryForList("select room from alternative where booking = ?", Long.class, key))
+                .containsExactlyInAnyOrder(key, jobRuns ? key + 1 : key);
+        assertThat(calls).hasValue(jobRuns ? 2 : 1);
+    }
+
+    @Test
+    void noJobDeletesAnElementUnnoticedWhileHibernateRewritesItsList() {
+        sql.update("insert into booking_wishes (booking_id, wishes) values (?, 'view'), (?, 'cot')", key, key);
+        var form = open(key);
+        CompletableFuture<Throwable> failure = new CompletableFuture<>();
+        around((booking, edit, write) -> {
+            failure.complete(catchThrowable(() -> result(inAnotherThread(
+                    "select 1 from booking_wishes where booking_id = " + key + " for update nowait"))));
+            edit.run();
+        });
+        save(form, page -> page.form().root().array("wishes", String.class).add("quiet"));
+        assertThat(result(failure)).as("the elements are locked").hasCauseInstanceOf(DataAccessException.class);
+        assertThat(wishes()).containsExactlyInAnyOrder("view", "cot", "quiet");
+    }
+
+    private CompletableFuture<Void> inAnotherThread(String statement) {
+        return CompletableFuture.runAsync(() -> sql.execute(statement), work -> new Thread(work).start());
+    }
+
+    private List<String> wishes() {
+        return sql.queryForList("select wishes from booking_wishes where booking_id = ?", String.class, key);
     }
 
     @Test
