@@ -1,5 +1,6 @@
 package dev.thalweg.bench;
 
+import dev.thalweg.bench.breadth.BreadthBenchmark;
 import dev.thalweg.bench.catchup.CatchUpBenchmark;
 import dev.thalweg.bench.editors.EditorsBenchmark;
 import dev.thalweg.bench.entities.EntitiesBenchmark;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Command;
     TypistsBenchmark.class, ClientBenchmark.class, FirstEditBenchmark.class, AttachmentsBenchmark.class,
     OldDocumentsBenchmark.class, WordBenchmark.class, ContractBenchmark.class, ReturnBenchmark.class,
     StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class, MergingBenchmark.class,
-    LateBenchmark.class,
+    LateBenchmark.class, BreadthBenchmark.class,
     ServiceBenchmark.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class, TenantsBenchmark.class,
