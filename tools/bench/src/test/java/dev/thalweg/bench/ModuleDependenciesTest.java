@@ -51,7 +51,7 @@ class ModuleDependenciesTest {
             Map.entry("server-stub", and("server", "jvm", "integrations/richtext")),
             Map.entry("service/cluster", and("server", "jvm")),
             Map.entry("service/embedded", and("server", "jvm", "jvm/journals", "service/cluster")),
-            Map.entry("service/s3", Set.of("server")),
+            Map.entry("service/s3", Set.of("core/base", "server")),
             Map.entry("service",
                     and("server", "jvm", "jvm/journals", "service/cluster", "service/embedded", "service/s3")),
             Map.entry("integrations/spring",
