@@ -85,8 +85,9 @@ public final class EditHistory {
     }
 
     /** Returns whether an edit between two exports adds any words or tags. */
-    public static boolean gainsContent(String before, String after) {
-        return !Terms.lost(Splice.ofWords(after, before)).isEmpty();
+    public static boolean gainsContent(String earlier, String later) {
+        // An edit gains what its reverse loses.
+        return !Terms.lost(Splice.ofWords(later, earlier)).isEmpty();
     }
 
     private static boolean hasTags(Collection<String> terms) {
