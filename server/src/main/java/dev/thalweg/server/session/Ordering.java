@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -425,7 +426,11 @@ final class Ordering {
 
     /* Called on any thread. */
     private void wake() {
-        loop.execute(() -> add(this::unpark));
+        try {
+            loop.execute(() -> add(this::unpark));
+        } catch (RejectedExecutionException stopped) {
+            // The service does not wait for the load of a spare when it stops.
+        }
     }
 
     private void unpark(Round round) {
