@@ -238,8 +238,10 @@ class RandomTextTest {
         changeWithSql("body");
         HtmlText html = new HtmlText();
         String stored = column("notes") + html.normalize(column("body"));
-        soon().untilAsserted(() -> pages.forEach(document -> assertThat(
-                document.<String>read(page -> page.notes().getText() + html.export(page.body()))).isEqualTo(stored)));
+        // A column with kept markup lacks the spaces that a browser collapses.
+        soon().untilAsserted(() -> pages.forEach(document -> assertThat(document.<String>read(page -> page.notes()
+                .getText() + html.normalize(html.export(page.body()).replace(" style=\"white-space: pre-wrap\"", ""))))
+                .isEqualTo(stored)));
         assertThat(stored).contains("****").doesNotContain("secret", "darn");
         assertThat(reasons).containsOnly("No secrets here");
         String refused = returned.toString();
