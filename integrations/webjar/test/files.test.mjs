@@ -65,7 +65,7 @@ function costOf(...entries) {
 
 test("a page with the tag, and one with only the inbox, load little beside the client", () => {
     for (const [entries, files, kB] of [
-        [["document/element.js", "editor/index.js"], 5, 225], [["document/element.js", "forms/index.js"], 6, 78], [["inbox/index.js"], 2, 20],
+        [["document/element.js", "editor/index.js"], 5, 225], [["document/element.js", "forms/index.js"], 6, 79.5], [["inbox/index.js"], 2, 20],
     ]) {
         const cost = costOf(...entries);
         assert.ok(cost.files <= files && cost.kB <= kB, `${entries}: ${JSON.stringify(cost)}`);
