@@ -104,7 +104,7 @@
                     <tokenfilter>
                       <filetokenizer/>
                       <replacestring from="./browser/target/module/" to="./"/>
-                      <replacestring from='"browser/target/module"' to='"NOTICE", "*.js", "*.js.map", "*.d.ts", "*.wasm", "*/*.js", "*/*.d.ts", "elements"'/>
+                      <replacestring from='"browser/target/module"' to='"NOTICE", "*.js", "*.js.map", "*.d.ts", "*.wasm", "*/*.js", "*/*.d.ts", "elements", "forms"'/>
                       <replaceregex pattern='"scripts": \{[^}]*\},\s*' replace=""/>
                     </tokenfilter>
                   </filterchain>

@@ -8,7 +8,7 @@ import { JSDOM } from "jsdom";
 import { fullQuota } from "thalweg/stores";
 import { formText } from "./node_modules/thalweg/elements/forms.js";
 import { bareReason, isAboutComments, reasonKeyOf } from "./node_modules/thalweg/elements/reasons.js";
-import { problemOf } from "./node_modules/thalweg/forms/problems.js";
+import { problemOf } from "./node_modules/thalweg/forms/model/problems.js";
 import { colorOf, ownColorOf, setUsers } from "./node_modules/thalweg/internal/colors.js";
 import { formProblem } from "./node_modules/thalweg/internal/wording.js";
 import { CLEARED } from "./node_modules/thalweg/stores/work.js";

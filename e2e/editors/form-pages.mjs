@@ -3,7 +3,7 @@ import { JSDOM } from "jsdom";
 import { bindForm } from "thalweg/forms";
 import { SchemaFactory, SharedTree, TreeViewConfiguration } from "thalweg/app";
 import { affectedBy, statusStore } from "thalweg/stores";
-import { SingleField } from "./node_modules/thalweg/forms/single.js";
+import { SingleField } from "./node_modules/thalweg/forms/field/single.js";
 
 const sf = new SchemaFactory("orders");
 const tags = sf.optional(sf.array(sf.string));

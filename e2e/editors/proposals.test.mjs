@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { JSDOM } from "jsdom";
 import { SchemaFactory, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/app";
 import { bindForm } from "thalweg/forms";
-import { SingleField } from "./node_modules/thalweg/forms/single.js";
+import { SingleField } from "./node_modules/thalweg/forms/field/single.js";
 import { editedBy } from "./node_modules/thalweg/internal/adapters.js";
 
 const sf = new SchemaFactory("orders");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SchemaFactory, SharedMap, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/app";
-import { copierOf } from "./node_modules/thalweg/forms/sources.js";
+import { copierOf } from "./node_modules/thalweg/forms/model/sources.js";
 
 const sf = new SchemaFactory("orders");
 class Part extends sf.object("Part", { code: sf.string }) {}

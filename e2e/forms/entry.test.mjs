@@ -1,8 +1,8 @@
 // Each event of a field's state machine, in each state.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { INITIAL, isRounded, next, problemIn } from "./node_modules/thalweg/forms/entry.js";
-import { BLOCKED, CHANGED, INCOMPLETE, INVALID, INVALID_VALUE, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
+import { INITIAL, isRounded, next, problemIn } from "./node_modules/thalweg/forms/model/entry.js";
+import { BLOCKED, CHANGED, INCOMPLETE, INVALID, INVALID_VALUE, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/model/problems.js";
 import { LATE_WRITE } from "./node_modules/thalweg/internal/rejections.js";
 import { formProblem } from "./node_modules/thalweg/internal/wording.js";
 

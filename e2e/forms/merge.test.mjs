@@ -1,7 +1,7 @@
 // Merging what two users have typed into one textarea.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mergeWords } from "./node_modules/thalweg/forms/merge.js";
+import { mergeWords } from "./node_modules/thalweg/forms/model/merge.js";
 
 /* The text, both versions, and the result if there is one. */
 const CASES = {

@@ -1,7 +1,7 @@
 // Numbers with digit groups.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseText } from "./node_modules/thalweg/forms/values.js";
+import { parseText } from "./node_modules/thalweg/forms/model/values.js";
 
 const read = (text, separator) => parseText(text, undefined, { type: "string", format: "decimal", get() {} }, separator).value;
 

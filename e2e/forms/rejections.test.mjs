@@ -1,8 +1,8 @@
 // What a page does with a rejection, for each kind of pending edit. Names stand for fields, groups, rows and the edits of fields.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { OTHER_INVALID } from "./node_modules/thalweg/forms/problems.js";
-import { route } from "./node_modules/thalweg/forms/rejections.js";
+import { OTHER_INVALID } from "./node_modules/thalweg/forms/model/problems.js";
+import { route } from "./node_modules/thalweg/forms/model/rejections.js";
 import { LATE_WRITE, violationsOf } from "./node_modules/thalweg/internal/rejections.js";
 
 const NO = { reason: "no" };

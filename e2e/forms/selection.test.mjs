@@ -1,7 +1,7 @@
 // Where a selection is after a change of its text.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { followSelection } from "./node_modules/thalweg/forms/selection.js";
+import { followSelection } from "./node_modules/thalweg/forms/browser/selection.js";
 
 /* The texts before and after, with a caret or a selection between bars. */
 const CASES = {

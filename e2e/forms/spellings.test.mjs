@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { normalDecimal, withoutExponent } from "./node_modules/thalweg/internal/spellings.js";
-import { parseValue, textOf } from "./node_modules/thalweg/forms/values.js";
+import { parseValue, textOf } from "./node_modules/thalweg/forms/model/values.js";
 
 const read = (value, slot) => parseValue(value, undefined, { get() {}, ...slot }).value;
 

@@ -5,8 +5,8 @@ import { computed, effect, ElementRef, inject, input, signal, untracked, type On
 import { DefaultValueAccessor, FormControl, NG_VALUE_ACCESSOR, NgControl, type ControlValueAccessor } from "@angular/forms";
 import type { FieldOptions } from "../forms/index.js";
 import { invalidArgument } from "../forms/scope.js";
-import { fieldFor, type FieldState, type SingleField } from "../forms/single.js";
-import { isTyping } from "../forms/values.js";
+import { fieldFor, type FieldState, type SingleField } from "../forms/field/single.js";
+import { isTyping } from "../forms/model/values.js";
 import { same } from "../stores/store.js";
 import { injectStore } from "./store.js";
 

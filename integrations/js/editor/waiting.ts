@@ -1,5 +1,5 @@
 // Keeps the user's words in the editor while an invalid linked row makes the service reject them. The page's forms mark that row, and
-// tell when it has been corrected: forms/invalid-row.ts.
+// tell when it has been corrected: forms/saving/invalid-row.ts.
 
 import type { EditorState } from "prosemirror-state";
 import type { EditorView } from "prosemirror-view";

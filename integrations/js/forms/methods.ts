@@ -2,7 +2,7 @@
 
 import type { Container } from "../thalweg.js";
 import type { Page } from "./page.js";
-import { isDraft } from "./unsaved.js";
+import { isDraft } from "./saving/unsaved.js";
 
 /** Call it once, when the first form of a container is bound. */
 export function replaceMethods(container: Container, { outcomes, unsaved }: Page): void {

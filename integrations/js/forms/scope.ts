@@ -3,8 +3,8 @@ import { wording } from "../internal/wording.js";
 import type { Container } from "../thalweg.js";
 import type { FormOptions, Problem } from "./options.js";
 import { pageOf, type Page } from "./page.js";
-import { BLOCKED, FAILED, INCOMPLETE } from "./problems.js";
-import { IncompleteObject, type Source } from "./sources.js";
+import { BLOCKED, FAILED, INCOMPLETE } from "./model/problems.js";
+import { IncompleteObject, type Source } from "./model/sources.js";
 
 export const invalidArgument = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });
 

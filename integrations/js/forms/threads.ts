@@ -1,6 +1,6 @@
 import { editedBy, type Edited } from "../internal/adapters.js";
 import { all, type Unsubscribe } from "../stores/store.js";
-import { setAttribute } from "./marks.js";
+import { setAttribute } from "./browser/marks.js";
 import type { FormOptions } from "./options.js";
 
 /** Lets users start threads on controls or a row, and marks these with the number of their open threads. */

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "react";
 import { bindForm, bindInput, type BoundField, type FieldOptions, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
-import { SingleField } from "../forms/single.js";
+import { SingleField } from "../forms/field/single.js";
 import { useStore } from "./values.js";
 
 /** Binds an element once for the same dependencies. The binding always sees the functions of the latest render. */

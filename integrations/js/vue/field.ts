@@ -1,6 +1,6 @@
 import { computed, shallowRef, toValue, watchPostEffect, type MaybeRefOrGetter } from "vue";
 import type { BoundField, FieldOptions } from "../forms/index.js";
-import { fieldFor, type SingleField } from "../forms/single.js";
+import { fieldFor, type SingleField } from "../forms/field/single.js";
 import { useStore } from "./store.js";
 
 /** A reactive field. Setting `value` or `text`, as `v-model` does, calls `setValue`. */

@@ -1,0 +1,52 @@
+// Keeps the browser from putting outdated values into controls, which would then count as entered.
+
+import { isSecret } from "../../internal/secrets.js";
+import { ControlUndo } from "./undo.js";
+import type { Control } from "../model/values.js";
+
+const AUTOCOMPLETE = "autocomplete";
+const TEXT_TYPES = new Set(["textarea", "text", "search", "tel", "url", "email", "number"]);
+
+const guarded = new WeakMap<Element, ControlUndo | undefined>();
+/* The controls with a hint for autofill, such as "email". */
+const hinted = new Set<WeakRef<Element>>();
+let collected: FinalizationRegistry<WeakRef<Element>> | undefined;
+
+function replaceHints(event: Event): void {
+    for (const reference of hinted) {
+        const control = reference.deref();
+        const hint = control?.getAttribute(AUTOCOMPLETE);
+        if (control && hint != null) {
+            control.setAttribute(AUTOCOMPLETE, "off");
+            event.currentTarget!.addEventListener("pageshow", () => control.setAttribute(AUTOCOMPLETE, hint), { once: true });
+        }
+    }
+}
+
+/* After Back or a reload, browsers restore the values of the earlier visit, perhaps of another user. Only "off" prevents that. */
+function preventRestoring(control: Control): void {
+    if (!control.hasAttribute(AUTOCOMPLETE)) {
+        control.setAttribute(AUTOCOMPLETE, "off");
+    } else if (control.getAttribute(AUTOCOMPLETE) !== "off") {
+        const reference = new WeakRef(control);
+        hinted.add(reference);
+        (collected ??= new FinalizationRegistry((gone) => hinted.delete(gone))).register(control, reference);
+        globalThis.document?.defaultView?.addEventListener("pagehide", replaceHints);
+    }
+}
+
+/** Guards an element if it is a control. That never ends, because a control keeps its value after its binding. */
+export function guard(element: Element | undefined): void {
+    if (element?.matches("input, textarea, select") && !guarded.has(element)) {
+        const control = element as HTMLInputElement;
+        guarded.set(control, TEXT_TYPES.has(control.type) ? new ControlUndo(control) : undefined);
+        // The attributes that tell this can change later.
+        isSecret(control);
+        preventRestoring(control);
+    }
+}
+
+/** Whether a control is or was bound. */
+export const isGuarded = (control: Element): boolean => guarded.has(control);
+
+export const undoOf = (element: Element | undefined): ControlUndo | undefined => element && guarded.get(element);

@@ -1,0 +1,596 @@
+import { activeElement, isActive, refocus } from "../../internal/focus.js";
+import { workHooksOf } from "../../internal/hooks.js";
+import { sameJson } from "../../internal/json.js";
+import { isSecret } from "../../internal/secrets.js";
+import type { Kept } from "../../stores/kept.js";
+import { noteLook } from "../browser/attention.js";
+import { isBrowsing, isBrowsingTo } from "../browser/browsing.js";
+import {
+    competes, INITIAL, isOutdated, isRefused, isWritable, next, problemIn, questionOf, waitsForRow,
+    type Effect, type EntryEvent, type EntryState, type Finished, type Findings,
+} from "../model/entry.js";
+import { FieldBase } from "./field-base.js";
+import { currentEvent, isUserEvent, Visit } from "../browser/focus.js";
+import { undoOf } from "../browser/guards.js";
+import type { Problem } from "../options.js";
+import { BLOCKED, CHANGED, isDoubt, KEEP, UNFINISHED, withoutEnter } from "../model/problems.js";
+import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
+import { keepingSelection } from "../browser/selection.js";
+import type { FieldEdit } from "../saving/sent.js";
+import { snapshot, withValue, type Slot } from "../model/sources.js";
+import type { Interrupted } from "../saving/unsaved.js";
+import { hasPartialYear, textFor, textOf, write, type Control, type Parsed } from "../model/values.js";
+
+/** The latest rejection of a field. */
+interface Rejection {
+    /** The problem that the field had afterwards. */
+    readonly shown: Problem | undefined;
+    /** The text that has last returned to the controls, with its reason. */
+    readonly returned: { readonly problem: Problem; readonly text: string } | undefined;
+}
+
+/** One field of a node or a map. It performs the effects of its state machine, and subclasses connect it to controls. */
+export abstract class Field extends FieldBase {
+    #state = INITIAL;
+    /** Whether an edit of this field is running. */
+    protected writing = false;
+    #visit: Visit | undefined;
+    #rejection: Rejection | undefined;
+    /* With the state that each has seen. */
+    readonly #watchers = new Map<() => void, EntryState>();
+
+    get #pending(): FieldEdit | undefined {
+        return this.scope.page.pending.of("field", this);
+    }
+
+    protected get state(): EntryState {
+        return this.#state;
+    }
+
+    /** Whether the value is written when an invalid row has been corrected. */
+    get waitsForRow(): boolean {
+        return waitsForRow(this.#state);
+    }
+
+    /** Whether the value needs nothing but the button of its group. */
+    get staged(): boolean {
+        return this.#state.enabled && this.#state.entry.kind === "staged";
+    }
+
+    /** Whether the value has returned to its control, because a linked table has refused it. */
+    get refused(): boolean {
+        return isRefused(this.#state) && !this.isOverwritten;
+    }
+
+    /** Whether a script has replaced a rejected text. */
+    protected get isOverwritten(): boolean {
+        const { entry } = this.#state;
+        const returned = this.#rejection?.returned;
+        return entry.kind === "held" && entry.problem === returned?.problem && this.text !== returned.text;
+    }
+
+    /** Whether it has the same problem as after its latest rejection. */
+    get showsRejection(): boolean {
+        return this.problem !== undefined && this.problem === this.#rejection?.shown;
+    }
+
+    override get typed(): boolean {
+        return this.#state.entry.kind !== "stored";
+    }
+
+    /** Whether the controls have the user's own text, which may be stored already. */
+    get showsInput(): boolean {
+        const { entry } = this.#state;
+        return entry.kind !== "stored" || entry.verbatim === true;
+    }
+
+    /** Whether the value is written when the user has finished it. */
+    get editing(): boolean {
+        return isWritable(this.#state);
+    }
+
+    protected get question(): Problem | undefined {
+        return this.#state.enabled ? questionOf(this.#state) : undefined;
+    }
+
+    get focused(): boolean {
+        return this.#visit !== undefined;
+    }
+
+    /** Why the value is not in the document. */
+    get problem(): Problem | undefined {
+        return problemIn(this.#state);
+    }
+
+    /** Call it when a control of the field has the focus. Returns the visit if it is a new one. */
+    protected enter(element: HTMLElement): Visit | undefined {
+        if (this.#visit?.element === element) {
+            return undefined;
+        }
+        this.#visit?.end();
+        this.element = element;
+        this.#visit = new Visit(element, (following) => {
+            if (following && isBrowsingTo(following)) {
+                return void this.enter(following);
+            }
+            this.#visit = undefined;
+            this.scope.page.focus(this, false);
+            this.leave();
+        });
+        this.scope.page.focus(this, true);
+        if (isDoubt(this.question)) {
+            this.#show();
+        }
+        return this.#visit;
+    }
+
+    /** Changes the state without performing the effects, which it returns. */
+    protected advance(event: EntryEvent): readonly Effect[] {
+        const grouped = this.rememberGroup() !== undefined;
+        const [state, effects] = next({ ...this.#state, grouped }, event);
+        this.#state = state;
+        return effects;
+    }
+
+    #perform(effects: readonly Effect[]): void {
+        for (const effect of effects) {
+            switch (effect.type) {
+                case "write":
+                    this.#writeTyped();
+                    break;
+                case "finish":
+                    this.finish();
+                    break;
+                case "writeChoice":
+                    this.advance({ type: "chosen", problem: this.#write(this.slot()!, effect.parsed, this.text) });
+                    this.refresh();
+                    break;
+                case "showStored": {
+                    const slot = this.slot();
+                    if (slot) {
+                        keepingSelection(effect.changed ? this.#selecting() : undefined, () => this.showStored(slot, effect.changed));
+                    }
+                    break;
+                }
+                case "showText":
+                    keepingSelection(this.#selecting(), () => (this.text = effect.text));
+                    break;
+                case "giveBack":
+                    this.giveBack(effect.text);
+                    break;
+                case "refocus":
+                    if (this.editing) {
+                        this.#continueIn(this.element);
+                    }
+                    break;
+            }
+        }
+    }
+
+    /* Returns the control whose selection a change must keep, unless the user is causing it. A component need not report its focus. */
+    #selecting(): Element | undefined {
+        return isUserEvent() ? undefined : this.controls.length > 0 ? this.controls.find(isActive) : activeElement();
+    }
+
+    protected handle(event: EntryEvent): void {
+        this.#perform(this.advance(event));
+        this.#show();
+    }
+
+    #show(): void {
+        const { question, scope } = this;
+        const problem = this.problem === CHANGED ? conflictOf(this.controls, this.slot()!, this.#state.unnoticed) : this.problem;
+        const doubt = isDoubt(question) ? this.#findings().doubt : undefined;
+        const both = () => {
+            const input = this.question === CHANGED ? this.#input() : undefined;
+            return input && merge(input, this.#state, true);
+        };
+        const answers = question ? answersTo(doubt, scope, (text) => this.#confirm(text), () => this.#escape(this.element), both,
+            this.group && KEEP) : [];
+        const hasEnter = this.focused && this.element?.localName !== "textarea";
+        this.showState(this.#state.enabled, problem ? scope.describe(hasEnter ? problem : withoutEnter(problem)) : "", answers);
+        scope.page.unsaved.track(this);
+        for (const [listener, { enabled, stored }] of this.#watchers) {
+            if (enabled !== this.#state.enabled || !sameJson(stored, this.#state.stored)) {
+                this.#watchers.delete(listener);
+                listener();
+            }
+        }
+    }
+
+    /** Returns whether the user may edit the field. The listener is called once, when that or the stored value changes. */
+    watchOnce(listener: () => void): boolean {
+        this.#watchers.set(listener, this.#state);
+        return this.#state.enabled;
+    }
+
+    #input(): Input | undefined {
+        const slot = this.typed && this.#state.enabled ? this.slot() : undefined;
+        const parsed = slot && this.parse(slot);
+        return parsed && { slot, parsed, text: this.text, control: this.typedInto };
+    }
+
+    #findings(): Findings {
+        const input = this.#input();
+        return input ? findingsOf(input, this.#state) : {};
+    }
+
+    #finish(type: Finished["type"]): void {
+        this.handle({ type, ...this.#findings() });
+    }
+
+    #confirm(text: string | undefined): void {
+        noteLook();
+        if (text !== undefined && this.question) {
+            this.text = text;
+        }
+        this.commit();
+    }
+
+    /** Call it when the user has finished a value without asking for it to be written. */
+    protected leave(): void {
+        this.#finish("leave");
+    }
+
+    /** Writes what the user has typed, or shows why that is impossible. */
+    commit(): void {
+        this.#finish("enter");
+    }
+
+    /** Like `commit`, for an action that is not about this field. A waiting value then replaces only one that the user has seen. */
+    finish(): void {
+        this.#finish("submit");
+    }
+
+    /** Stages the value for the button of its group, or shows why that is impossible. */
+    prepare(): void {
+        this.#finish("save");
+    }
+
+    /** Writes the staged value in the edit of its group. Call `endStaged` after that edit. */
+    storeStaged(): void {
+        const slot = this.slot()!;
+        const { value } = this.entered()!;
+        // Another field may have created the object with this value.
+        if (!sameJson(snapshot(value), snapshot(slot.get()))) {
+            write(slot, value, (name) => this.#companion(name)?.entered());
+        }
+    }
+
+    endStaged(written: boolean): void {
+        if (written) {
+            this.#wrote(this.text);
+            this.advance({ type: "written", problem: undefined });
+        }
+        this.refresh();
+    }
+
+    /* Returns another field of the node if its entered value can go into the same edit. */
+    #companion(name: string): Field | undefined {
+        const field = this.scope.page.unsaved.typedFor(this.scope.source.value, name);
+        return field?.group === this.group ? field : undefined;
+    }
+
+    /** Call it when the window loses the focus, or the page is hidden. */
+    pause(): void {
+        this.handle({ type: "blur" });
+    }
+
+    /* Makes undo go back to a value that has arrived during the typing, and returns whether there is one. */
+    #redirectUndo(): boolean {
+        const slot = this.slot();
+        if (!slot || !isOutdated(this.#state)) {
+            return false;
+        }
+        undoOf(this.element)?.redirect(this.shown, textOf(this.element as Control | undefined, slot));
+        return true;
+    }
+
+    protected keyPressed(event: KeyboardEvent): void {
+        const { key, isComposing, repeat, target } = event;
+        if (key === "Enter" && (target as Element).localName !== "textarea" && !isComposing && !repeat) {
+            this.group?.noteEnter(this.question !== undefined);
+            this.commit();
+        } else if (key === "Escape" && !isComposing && !this.#visit?.expanded) {
+            if (this.group && this.question) {
+                // A dialog would close, and discard the other values, too.
+                event.preventDefault();
+            }
+            this.#escape(target as Element);
+        }
+    }
+
+    #escape(control: Element | undefined): void {
+        if (this.typed) {
+            undoOf(control)?.discarding(this.#redirectUndo());
+        }
+        this.discard();
+    }
+
+    /** Call it when the user begins to change the text, with the value of the HTML if they have not seen the stored one. */
+    protected beginTyping(rendered?: string): void {
+        this.handle({ type: "type", rendered, unnoticed: this.scope.page.unnoticedIn(this) });
+    }
+
+    /** Call it when the user has changed the text. */
+    protected type(): void {
+        const slot = this.slot();
+        // On the way to "125", the text "12" must not give way to a value that has arrived meanwhile. It does after an undo, whose event is synthetic.
+        const passes = isOutdated(this.#state) && currentEvent()?.isTrusted;
+        if (!slot || passes || this.parse(slot)) {
+            this.beginTyping();
+        } else {
+            this.advance({ type: "revert" });
+            this.refresh();
+        }
+    }
+
+    /**
+     * Keeps the typed value without writing it, until the user has seen to it.
+     *
+     * @param seen the stored values that they know of
+     */
+    protected hold(seen = this.#state.seen): void {
+        this.handle({ type: "restore", problem: UNFINISHED, seen });
+    }
+
+    /** Shows the stored value, unless the user is typing, and whether it may be edited. */
+    refresh(): void {
+        // That edit can still be rolled back.
+        if (this.staged && this.group?.writing.includes(this)) {
+            return;
+        }
+        const slot = this.slot();
+        const enabled = this.accepts(slot) && slot !== undefined && !slot.fixed && this.scope.allows(this.name);
+        const whenEnabled = this.advance({ type: "rights", enabled });
+        const value = snapshot(slot?.get());
+        const changed = !sameJson(value, this.#state.stored);
+        const missing = slot ? slot.missing === true : this.#state.missing;
+        const text = this.typed ? this.text : "";
+        this.#perform(this.advance({ type: "read", value, missing, isList: slot?.type === "array", text }));
+        if (changed && !this.writing && !this.#pending?.isLatest(value)) {
+            // These steps would replace the value of another user.
+            undoOf(this.element)?.[this.typed ? "forgetEarlier" : "clear"]();
+        }
+        this.handle({ type: "compared", result: this.#compare(), changed, pinned: this.focused || this.unreadable !== undefined, text });
+        if (!this.typed) {
+            undoOf(this.element)?.saved(this.shown);
+        }
+        this.#perform(whenEnabled);
+    }
+
+    /* Lets the user go on typing. If they are elsewhere by now, only they can tell whether the value is complete. */
+    #continueIn(element: HTMLElement | undefined): void {
+        const focus = () => refocus(element) && (this.enter(element!), true);
+        if (!focus()) {
+            // A framework has yet to enable the control.
+            setTimeout(() => !this.editing || focus() || this.hold());
+        }
+    }
+
+    /** Returns the typed value if it is valid. */
+    entered(): { readonly value: unknown } | undefined {
+        const slot = this.slot();
+        const parsed = this.typed && slot ? this.parse(slot) ?? { value: slot.get() } : undefined;
+        return parsed && "value" in parsed ? parsed : undefined;
+    }
+
+    #compare(): "equal" | "different" | "invalid" {
+        const entered = this.entered();
+        return !entered ? "invalid" : sameJson(snapshot(entered.value), snapshot(this.slot()?.get())) ? "equal" : "different";
+    }
+
+    /** Whether the typed value needs nothing more from the user to be written. */
+    get ready(): boolean {
+        const entered = this.editing ? this.entered() : undefined;
+        return entered !== undefined && !hasPartialYear(entered.value, this.element as Control | undefined, this.slot()!);
+    }
+
+    #writeTyped(): void {
+        const slot = this.slot();
+        // Typing and deleting again is no edit, and must not undo what another user has stored meanwhile.
+        const parsed = slot && this.parse(slot);
+        if (slot && (this.#state.enabled || !parsed)) {
+            if (parsed && "value" in parsed) {
+                this.#redirectUndo();
+                if (this.group && this.#compare() === "different") {
+                    // The user has now seen the stored value, so going back to an earlier one is a change.
+                    this.shown = textOf(this.typedInto, slot);
+                    return void this.advance({ type: "staged" });
+                }
+            }
+            this.advance({ type: "written", problem: parsed && this.#write(slot, parsed, this.text) });
+            this.refresh();
+        }
+    }
+
+    /** Writes a value that the user has chosen. If that fails, the controls show the stored one again. */
+    protected choose(parse: (slot: Slot) => Parsed): void {
+        const slot = this.slot();
+        if (slot) {
+            const browsing = this.focused && isBrowsing(this.typed);
+            const unnoticed = this.scope.page.unnoticedIn(this);
+            this.handle({ type: "choose", parsed: parse(slot), browsing, unnoticed, ...this.#findings() });
+        }
+    }
+
+    /** Writes a value that did not come from the controls, and returns whether it could. A rejection does not put it into them. */
+    adopt(slot: Slot, value: unknown): boolean {
+        const problem = this.edit(() => this.#store(slot, value), undefined);
+        this.discard();
+        if (problem) {
+            this.complain(problem);
+        }
+        return !problem;
+    }
+
+    #write(slot: Slot, parsed: Parsed, text: string): Problem | undefined {
+        if ("problem" in parsed) {
+            return parsed.problem;
+        }
+        return sameJson(snapshot(parsed.value), snapshot(slot.get())) ? undefined : this.edit(() => this.#store(slot, parsed.value), text);
+    }
+
+    #store(slot: Slot, value: unknown): void {
+        const { container, page, source } = this.scope;
+        // A new object also gets the values that have waited for it, and a rejection must return these, too.
+        const included = new Map<Field, string>();
+        const edit = () => write(slot, value, (name) => {
+            const field = this.#companion(name);
+            const entered = field?.question ? undefined : field?.entered();
+            if (field && entered) {
+                included.set(field, field.text);
+            }
+            return entered;
+        });
+        const waiting = page.unsaved.typedOf(source.value)
+            .filter((field) => !field.writing && field.waitsForRow && field.string === undefined);
+        // A list takes several edits, also in a new object.
+        if (Array.isArray(value) || slot.missing || waiting.length > 0) {
+            container.edit(() => {
+                edit();
+                waiting.forEach((field) => field.#retry());
+            });
+        } else {
+            edit();
+        }
+        included.forEach((text, field) => field.#wrote(text));
+    }
+
+    #retry(): void {
+        const { problem } = this;
+        if (this.waitsForRow) {
+            this.finish();
+            this.scope.page.pending.editOf(this).retriedAfter = problem;
+        }
+    }
+
+    /** Runs an edit, and returns why it has failed. */
+    protected edit(edit: () => void, text: string | undefined): Problem | undefined {
+        // During the edit, the controls show its value, which then counts as seen.
+        const { seen } = this.#state;
+        this.writing = true;
+        const problem = this.scope.attempt(this.name, edit);
+        this.writing = false;
+        if (!problem) {
+            this.#wrote(text, seen);
+        }
+        return problem;
+    }
+
+    #wrote(text: string | undefined, seen = this.#state.seen): void {
+        const { container, page } = this.scope;
+        if (this.controls.some(isSecret)) {
+            workHooksOf(container)?.keepNothing?.();
+        }
+        const value = snapshot(this.slot()?.get());
+        this.advance({ type: "sent", value });
+        page.pending.editOf(this).add({ text, value, chosen: this.chosen, seen });
+        page.wrote(this);
+    }
+
+    /** Shows a problem that is not about a typed value. */
+    complain(problem: Problem): void {
+        this.handle({ type: "notice", problem });
+    }
+
+    /** Shows why the stored value makes its linked row invalid, or that it no longer does. */
+    markInvalid(problem: Problem | undefined): void {
+        this.handle({ type: "violation", problem });
+    }
+
+    /** Drops what the user has typed. */
+    discard(): void {
+        this.scope.page.repetition.discard(this);
+        this.clearUnreadable();
+        this.advance({ type: "escape" });
+        this.refresh();
+    }
+
+    /** Shows a rejection, and returns a value that was taken back to its control. */
+    reject(problem: Problem | undefined, takenBack: boolean): void {
+        this.refresh();
+        const sent = takenBack ? this.#pending?.latest : undefined;
+        let returned = this.#rejection?.returned;
+        if (takenBack) {
+            returned = problem && sent?.text !== undefined && !this.typed ? { problem, text: sent.text } : undefined;
+            // Each tick and each key is an edit of its own, so the next rejection can be about this field, too.
+            if (sent?.text !== undefined && !Array.isArray(sent.value) || !this.scope.container.dirty) {
+                this.scope.page.pending.set(this, undefined);
+            }
+        }
+        this.handle({ type: "rejected", problem, sent });
+        this.#rejection = { shown: this.problem, returned };
+    }
+
+    /** Removes a rejection that is not about what the control shows, because a later edit may have resolved it. */
+    clearRejection(): void {
+        this.handle({ type: "notice", problem: undefined });
+    }
+
+    /** Returns the typed value with what is needed to find its field again. */
+    kept(): Kept {
+        const { own } = this.#state;
+        const value = this.detached(own ?? this.text);
+        // In the next control, nothing but its question would tell that the value hides that of another user.
+        const asks = this.question === CHANGED;
+        const hides = competes(this.#state) && !asks;
+        if (this.scope.source.removed() || hides && own !== undefined) {
+            return value;
+        }
+        return { ...asks ? this.detached(this.text) : value, key: this.key(), context: hides ? undefined : this.context(),
+            competes: asks || undefined };
+    }
+
+    /**
+     * Takes over the value of an earlier page's edit that was not saved, and returns whether it could.
+     *
+     * @param isLate whether the edit has missed the stored value
+     */
+    takeBack(value: unknown, isLate: boolean): boolean {
+        const slot = this.slot();
+        if (slot && !slot.fixed && !sameJson(value, snapshot(slot.get()))) {
+            const text = textFor(this.controls.filter((each): each is Control => "validity" in each), withValue(slot, value));
+            this.scope.page.unsaved.giveBack({ ...this.detached(text), key: this.key(), context: this.context(), competes: isLate });
+        }
+        return slot !== undefined && !slot.fixed;
+    }
+
+    /** Takes over a value that was typed into another binding of the field, and returns whether it could. */
+    resume({ text, problem, element, seen = this.#state.seen }: Interrupted): boolean {
+        if (this.typed || this.string !== undefined) {
+            return false;
+        }
+        this.text = text;
+        this.handle({ type: "restore", problem, seen });
+        if (problem && this.#compare() === "equal") {
+            this.discard();
+        } else if (element) {
+            this.#continueIn(this.successorOf(element));
+        }
+        return true;
+    }
+
+    close(): void {
+        const { scope } = this;
+        scope.page.checkRow(this);
+        const { entry, enabled, seen } = this.#state;
+        const slot = this.slot();
+        const parsed = this.typed && slot ? this.parse(slot) : undefined;
+        if (this.typed && (parsed || !slot)) {
+            const element = this.focused || !enabled || isActive(this.element) ? this.element : undefined;
+            const problem = entry.kind === "held" && entry.problem !== BLOCKED ? entry.problem : undefined;
+            const cause = slot && !scope.source.removed() ? "reasonFormEnded" : undefined;
+            scope.page.unsaved.interrupt({ ...this.kept(), cause, problem, element, seen, dialog: this.findDialog() },
+                () => this.clearUnreadable());
+        }
+        // The next binding can be for another record.
+        undoOf(this.element)?.clear();
+        this.#visit?.end();
+        this.#visit = undefined;
+        this.#state = INITIAL;
+        scope.page.remove(this);
+        this.#show();
+        this.setEditors([]);
+    }
+}
