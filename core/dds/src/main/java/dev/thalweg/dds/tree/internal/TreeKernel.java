@@ -92,26 +92,19 @@ public final class TreeKernel
     /** The changes of what this client shows. */
     public final TreeJournal journal = new TreeJournal(this, forest);
     private final Revisions revisions;
-    private final Timeline timeline;
+    final Timeline timeline;
     private final Retention retention;
     private final Repetition repetition;
-    private final Contents contents;
-    private final Duplicates duplicates;
-    private final CommitCodec codec;
+    final Contents contents;
+    final Duplicates duplicates;
+    final CommitCodec codec;
     final PendingCommits pending;
-    private final InitialContent initial;
+    final InitialContent initial;
+    final Summaries summaries = new Summaries();
+    private final OwnEdits edits = new OwnEdits(this);
     private @Nullable Host host;
-    private @Nullable Editor editor;
-    /* The applied commit that the channel has not accepted yet. */
-    private @Nullable Commit submitting;
-    /* The sequence number up to which the commits of the summary could not be read, and why. */
-    private int unreadUntil;
-    private String unread = "";
-    /* False if not even the state in the summary could be read. */
-    private boolean readable = true;
     /* Whether the forest shows this client's view of the whole trunk. */
     private boolean settled;
-    private boolean createsNext;
     /* What learns the effects of the next commit of another client. */
     private @Nullable Effects receiving;
 
@@ -145,29 +138,13 @@ public final class TreeKernel
         if (ids.space() == null) {
             throw new ProtocolException(NO_IDS);
         }
-        TreeKernel kernel = new TreeKernel(ids);
-        TreeSummary reader = new TreeSummary(kernel.timeline);
-        reader.readState(summary);
-        JsonObject history = JsonObject.EMPTY;
-        try {
-            history = TreeSummary.history(summary);
-            reader.readHistory(history);
-        } catch (ProtocolException | IllegalStateException e) {
-            // The state is still right, and the commits only matter for operations that are concurrent to them.
-            kernel = new TreeKernel(ids);
-            new TreeSummary(kernel.timeline).readState(summary);
-            kernel.unreadUntil = TreeSummary.lastSequenceNumber(history);
-            kernel.unread = "the commits in the summary of the tree cannot be read: " + e.getMessage();
-        }
-        return kernel;
+        return Summaries.load(summary, ids);
     }
 
     /** Returns a tree that throws an exception with a message when it is read or edited. */
     public static TreeKernel unreadable(DocumentIds ids, String message) {
         TreeKernel kernel = new TreeKernel(ids);
-        kernel.readable = false;
-        kernel.unreadUntil = Commit.NEVER;
-        kernel.unread = message;
+        kernel.summaries.setUnreadable(message);
         return kernel;
     }
 
@@ -178,16 +155,16 @@ public final class TreeKernel
 
     /** Makes the nodes show this client's view. Must be called before they are read. */
     public void settle() {
-        if (!settled && editor == null) {
-            if (!readable) {
-                throw new IllegalStateException(unread);
+        if (!settled && edits.editor == null) {
+            if (!summaries.readable) {
+                throw new IllegalStateException(summaries.unread);
             }
             // While a grouped batch is processed, the view ends before it, as new operations will claim.
             int reference = host().attached() ? host().reference() : Commit.TRUNK - 1;
             timeline.showOwn(reference);
             settled = timeline.after(reference) == timeline.end();
         }
-        if (editor == null) {
+        if (edits.editor == null) {
             initial.show();
         }
     }
@@ -199,7 +176,7 @@ public final class TreeKernel
 
     /** Sets what the tree shows while it is not initialized, and stores with its first edit. */
     public void initializeOnWrite(TreeSchema schema, TreeContent root) {
-        if (readable) {
+        if (summaries.readable) {
             initial.declare(schema, root);
             settle();
         }
@@ -293,41 +270,12 @@ public final class TreeKernel
 
     /** Returns whether a transaction is running. */
     public boolean editing() {
-        return editor != null;
+        return edits.editor != null;
     }
 
     /** Makes edits. Returns the submitted commit, or null if they change nothing or are a part of a transaction. */
-    public @Nullable Commit edit(Listener<Editor> edits) {
-        if (editor != null) {
-            editor.run(edits);
-            return null;
-        }
-        if (unreadUntil == Commit.NEVER) {
-            throw new IllegalStateException(unread);
-        }
-        pending.late.finish();
-        settle();
-        tidy();
-        Commit first = showsInitial() ? new Commit(revisions.generate(), host().reference()) : null;
-        Commit commit = new Commit(revisions.generate(), host().reference());
-        Editor running = new Editor(forest, contents, duplicates, commit.revision);
-        editor = running;
-        try {
-            running.run(edits);
-        } finally {
-            editor = null;
-        }
-        running.finish(commit);
-        made(commit);
-        if (commit.changes.isEmpty()) {
-            return null;
-        }
-        if (first != null && !running.initializes) {
-            first.changes = initial.store(first.revision);
-            submit(first);
-        }
-        submit(commit);
-        return commit;
+    public @Nullable Commit edit(Listener<Editor> task) {
+        return edits.edit(task);
     }
 
     /**
@@ -335,37 +283,7 @@ public final class TreeKernel
      * type that another client has created there first.
      */
     public void createNext(boolean creates) {
-        createsNext = creates;
-    }
-
-    /* Notes the state of the channel in a commit that this client makes or restores. */
-    private void made(Commit commit) {
-        commit.undoes = host().context().undoes();
-        commit.restores = host().restores().count();
-        commit.received = duplicates.overwrites.received;
-        // An upgrade of the schema can come first.
-        if (createsNext && commit.revertible()) {
-            createsNext = false;
-            commit.yields = true;
-            commit.creates = true;
-        }
-    }
-
-    private void submit(Commit commit) {
-        TreeOperation operation = codec.encode(commit, ChangeWriter.Purpose.EDIT);
-        commit.firstOrder = commit.revision.order;
-        pending.add(commit);
-        submitting = commit;
-        try {
-            host().submit(operation);
-        } catch (IllegalArgumentException e) {
-            throw submitting == commit ? operation.explain(e) : e;
-        } finally {
-            if (submitting == commit) {
-                submitting = null;
-                timeline.rollback();
-            }
-        }
+        edits.createsNext = creates;
     }
 
     @Override
@@ -403,7 +321,7 @@ public final class TreeKernel
         if (operation.has("refreshers")) {
             duplicates.restored();
         }
-        made(commit);
+        edits.made(commit);
         pending.add(commit);
         host().received();
         return operation;
@@ -411,7 +329,7 @@ public final class TreeKernel
 
     @Override
     public List<TreeEvent> detached(ChannelOperation operation) {
-        submitting = null;
+        edits.submitting = null;
         initial.sequenced();
         timeline.acknowledge(0);
         timeline.trim();
@@ -421,7 +339,7 @@ public final class TreeKernel
     /** Allocates the ids of an operation. It has already been applied. */
     @Override
     public List<TreeEvent> local(ChannelOperation operation) {
-        submitting = null;
+        edits.submitting = null;
         // While a grouped batch is processed, an edit can be concurrent to a schema change that has arrived already.
         Commit commit = commitOf(operation);
         timeline.findConflicts(commit, timeline.end());
@@ -549,7 +467,7 @@ public final class TreeKernel
 
     @Override
     public SummaryNode.Tree summarize() {
-        if (editor != null) {
+        if (edits.editor != null) {
             throw new IllegalStateException("a tree cannot be summarized during a transaction");
         }
         settled = false;
@@ -593,17 +511,12 @@ public final class TreeKernel
         settled = false;
         pending.late.finishBefore(minimumSequenceNumber);
         timeline.minimum = Math.max(timeline.minimum, minimumSequenceNumber);
-        if (timeline.minimum < unreadUntil) {
-            return unread;
-        }
-        return new TreeSummary(timeline).complete() ? null
-                : "concurrent moves have put nodes into each other, and not all clients have seen that yet";
+        return summaries.obstacle(timeline);
     }
 
     @Override
     public boolean forgetEdits(int minimum) {
-        // Writing the summary trims the trunk.
-        return timeline.start() < timeline.end() && timeline.after(minimum) == timeline.end() && unreadUntil <= minimum;
+        return summaries.forgetsCommits(timeline, minimum);
     }
 
     @Override
@@ -615,7 +528,7 @@ public final class TreeKernel
 
     @Override
     public void restart() {
-        unreadUntil = 0;
+        summaries.unreadUntil = 0;
         settled = false;
         timeline.restart();
     }
@@ -627,19 +540,19 @@ public final class TreeKernel
 
     @Override
     public JsonValue snapshot() {
-        Node root = readable && !showsInitial() ? root() : null;
+        Node root = summaries.readable && !showsInitial() ? root() : null;
         return root == null ? JsonNull.NULL : Contents.toJson(root);
     }
 
     @Override
     public JsonValue typedSnapshot() {
-        Node root = readable && !showsInitial() ? root() : null;
+        Node root = summaries.readable && !showsInitial() ? root() : null;
         return root == null ? JsonNull.NULL : Contents.toTypedJson(root);
     }
 
     @Override
     public void check() {
-        Node root = readable ? root() : null;
+        Node root = summaries.readable ? root() : null;
         if (root != null) {
             root.check();
         }
@@ -647,7 +560,7 @@ public final class TreeKernel
 
     /** Frees what is no longer needed, from time to time. Must not be called while a message is processed. */
     public void tidy() {
-        if (retention.due() && editor == null) {
+        if (retention.due() && edits.editor == null) {
             settle();
             if (settled) {
                 timeline.trim();
@@ -673,8 +586,8 @@ public final class TreeKernel
             if (author == revisions.local() && own == null) {
                 throw new ProtocolException("another client uses the session " + author.uuid);
             }
-            if (reference < unreadUntil) {
-                throw new ProtocolException(Fault.UNSUPPORTED, unread);
+            if (reference < summaries.unreadUntil) {
+                throw new ProtocolException(Fault.UNSUPPORTED, summaries.unread);
             }
             TreeSchema previous = null;
             // The author's view can have an upgrade that was dropped.
