@@ -8,11 +8,7 @@ import org.teavm.jso.JSObject;
  * Declares the exports of {@code thalweg-app.js}: the client with maps, strings and trees. They are listed in
  * {@code thalweg-app.d.ts}.
  */
-@JSExportClasses({JsClient.class, JsInsecureTokens.class, JsContainer.class, JsAudience.class, JsChannel.class,
-    JsMap.class, JsPresence.class, JsWorkspace.class, JsLatest.class, JsLatestMap.class, JsUndo.class, JsCodec.class,
-    JsTypedMap.class, JsInMemory.class, JsDraft.class, JsSharedString.class, JsIntervals.class,
-    JsCollaborativeText.class, JsTextUndo.class, JsSharedTree.class, JsTreeView.class, JsTreeConfiguration.class,
-    JsSchemaFactory.class, JsTree.class, JsTreeStatus.class})
+@JSExportClasses({CommonExports.Client.class, CommonExports.StringsAndTrees.class})
 final class AppModule {
     private AppModule() {}
 

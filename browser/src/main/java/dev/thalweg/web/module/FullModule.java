@@ -8,10 +8,7 @@ import org.teavm.jso.JSObject;
  * Declares the exports of {@code thalweg-full.js}: those of {@link Module}, and the large data structures. They are
  * documented in {@code thalweg-full.d.ts}.
  */
-@JSExportClasses({CommonExports.class, JsSharedString.class, JsIntervals.class, JsCollaborativeText.class,
-    JsTextUndo.class,
-    JsSharedMatrix.class, JsSharedTree.class, JsTreeView.class, JsTreeConfiguration.class, JsSchemaFactory.class,
-    JsTree.class, JsTreeStatus.class})
+@JSExportClasses({CommonExports.class, CommonExports.StringsAndTrees.class, JsSharedMatrix.class})
 final class FullModule {
     private FullModule() {}
 
