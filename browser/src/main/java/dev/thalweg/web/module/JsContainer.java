@@ -7,7 +7,6 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.ServiceAudience;
 import dev.thalweg.container.SummaryReport;
-import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.platform.Failure;
@@ -16,10 +15,7 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.presence.Presence;
 import dev.thalweg.replication.internal.DeviceStore;
-import dev.thalweg.undo.UndoOutcome;
-import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -41,9 +37,9 @@ import org.teavm.jso.core.JSPromise;
 public class JsContainer {
     static final double CLOSE_MILLIS = 5_000;
     private static final String CHANGED = "changed";
-    private static final int GONE = 410;
 
     final PendingWrites writes;
+    final UnsentWork unsent;
     final RunningUploads uploads = new RunningUploads();
     @Nullable
     JsStore store;
@@ -67,16 +63,9 @@ public class JsContainer {
     private final JsListeners listeners = new JsListeners();
     private final PendingPromises pending = new PendingPromises();
     private final DocumentChanges changes;
-    private @Nullable UndoRedoStackManager undo;
-    private JsUnsentEdits unsent = new JsUnsentEdits();
+    private final DocumentUndo undo = new DocumentUndo();
     /* Whether the application has closed the container, or has received one that replaces it. */
     boolean left;
-    /* Whether a caller has learned that the pending edits cannot be sent. */
-    private boolean pendingTold;
-    private UndoOutcome undoOutcome = UndoOutcome.NOTHING;
-    /* How many of the container's unsent edits were reported while it was open. */
-    private int refusals;
-    private boolean undoAll;
     private int typingInterval;
     private boolean followed;
     private boolean offline;
@@ -91,32 +80,13 @@ public class JsContainer {
         container.collectReturnedWork();
         writes = new PendingWrites(container);
         changes = new DocumentChanges(platform.timers());
+        unsent = new UnsentWork(this, container);
         Subscription unused = container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed closed) {
                 pending.fail(closed.failure());
                 changes.end(Errors.of(closed.failure()));
-                if (store == null && !left) {
-                    boolean returned = closed.failure().code() == GONE && unsent.returned.isFollowed();
-                    unsent.add(container.unsentEdits(), refusals, returned);
-                }
-            } else if (event instanceof ContainerEvent.Saved) {
-                pendingTold = false;
-            } else if (event instanceof ContainerEvent.ReconnectScheduled retry && retry.reason().code() == GONE) {
-                JsStore.warn("document " + container.documentId()
-                        + " cannot be loaded again; it keeps its edits and goes on trying: "
-                        + retry.reason().message());
             }
-        });
-        Subscription unusedRejections = container.onRejectedEdit(edit -> {
-            writes.rejected(edit);
-            unsent.rejected(edit);
-        });
-        Subscription unusedDeferrals = container.onDeferredEdit(edit -> unsent.deferred(edit));
-        Subscription unusedRefusals = container.onEditRefused(edit -> {
-            if (store == null) {
-                refusals++;
-                unsent.add(List.of(edit), 0, false);
-            }
+            unsent.on(event);
         });
     }
 
@@ -126,22 +96,10 @@ public class JsContainer {
      * @param withEditors whether the editors of strings use the same steps
      */
     JsContainer recordingEdits(boolean withEditors) {
-        undo = new UndoRedoStackManager(container);
-        undoAll = withEditors;
+        undo.start(this, withEditors);
         // The others cannot be edited before they have a JavaScript object.
-        channels.values().forEach(this::track);
-        Subscription unused = container.subscribe(event -> {
-            // A restore can change each of them, and must be undone as a whole.
-            if (event instanceof ContainerEvent.QuorumChanged member && RestoreClient.is(member.client())) {
-                container.observeObjects(this::channel).cancel();
-            }
-        });
+        channels.values().forEach(undo::track);
         return this;
-    }
-
-    private void track(JsChannel<?> channel) {
-        Subscription unused = undoAll ? channel.trackInDocument(recorded())
-                : Structures.track(recorded(), channel.object());
     }
 
     void setTypingInterval(int millis) {
@@ -209,7 +167,8 @@ public class JsContainer {
     @JSExport
     public JSPromise<Object> uploadBlob(JSObject bytes, JSObject options) {
         Consumer<Outcome<Handle>> upload = pending.untilClosed(writes.<Handle>whilePermitted(
-                outcome -> container.uploadBlob(Bytes.in(bytes, "bytes"), unsent.rejections.awaiting(outcome)),
+                outcome -> container.uploadBlob(Bytes.in(bytes, "bytes"),
+                        unsent.listeners.rejections.awaiting(outcome)),
                 late -> {}));
         return JsPromises.<Handle>start(options, outcome -> uploads.run(upload, outcome),
                 handle -> Js.out(handle.toJson()));
@@ -295,28 +254,10 @@ public class JsContainer {
         }
     }
 
-    /** Returns why closing a document without a store loses edits of which the application has not learned, or null. */
+    /** See {@link UnsentWork#loss}. */
     @Nullable
     Failure loss() {
-        if (container.attachState() != AttachState.ATTACHED) {
-            return null;
-        }
-        // Those of a container that an error has closed are among the unsent edits.
-        if (!pendingTold && (unsent.isUntold() || !container.disposed() && hasPendingEdits())) {
-            return Failure.permanent(0, "document " + container.documentId()
-                    + " was closed with edits that the service has not acknowledged");
-        }
-        Failure rejection = unsent.returned.isFollowed() ? null : unsent.rejections.takeUnreceived();
-        return rejection != null ? rejection : container.takeUnreceivedWork();
-    }
-
-    private boolean hasPendingEdits() {
-        return container.dirty() && container.unsentEdits().size() > refusals;
-    }
-
-    /** Returns whether there are edits or uploads that would end with the page. */
-    boolean isAtRisk() {
-        return uploads.any() || (store == null || store.isFailing()) && hasPendingEdits();
+        return unsent.loss();
     }
 
     /** Runs a task when closing need not wait for pending edits any longer. */
@@ -379,12 +320,12 @@ public class JsContainer {
     /** Adds a listener, and returns a function that removes it. */
     @JSExport
     public JSObject onRejectedEdit(JSObject listener) {
-        return unsent.onRejected(listener);
+        return unsent.listeners.onRejected(listener);
     }
 
     @JSExport
     public JSObject onDeferredEdit(JSObject listener) {
-        return unsent.onDeferred(listener);
+        return unsent.listeners.onDeferred(listener);
     }
 
     /** Adds a listener, and returns a function that removes it. */
@@ -426,9 +367,9 @@ public class JsContainer {
     @JSExport
     public JSPromise<Object> synced(JSObject options) {
         return JsPromises.<Boolean>start(options, outcome -> pending.<Boolean>untilClosed(
-                synced -> writes.whenSynced(options, unsent.rejections,
+                synced -> writes.whenSynced(options, unsent.listeners.rejections,
                         store == null ? synced : store.unlessBlobRefused(synced)))
-                .accept(Outcome.then(TextStore.releasing(() -> pendingTold |= !AbortOption.aborted(options)
+                .accept(Outcome.then(TextStore.releasing(() -> unsent.pendingTold |= !AbortOption.aborted(options)
                         && (container.disposed() || container.readOnly()), outcome), outcome::succeeded)),
                 done -> Js.undefined());
     }
@@ -450,40 +391,30 @@ public class JsContainer {
     @JSExport
     @JSProperty
     public boolean isCanUndo() {
-        return undo != null && undo.canUndo();
+        return undo.manager != null && undo.manager.canUndo();
     }
 
     @JSExport
     @JSProperty
     public boolean isCanRedo() {
-        return undo != null && undo.canRedo();
+        return undo.manager != null && undo.manager.canRedo();
     }
 
     /** Undoes the latest step, and returns whether anything was undone. */
     @JSExport
     public boolean undo() {
-        undoOutcome = recorded().undoOperation();
-        return undoOutcome.done() > 0;
+        return undo.step(false);
     }
 
     @JSExport
     public boolean redo() {
-        undoOutcome = recorded().redoOperation();
-        return undoOutcome.done() > 0;
+        return undo.step(true);
     }
 
     @JSExport
     @JSProperty
     public JSObject getUndoOutcome() {
-        return JsUndo.describe(undoOutcome);
-    }
-
-    private UndoRedoStackManager recorded() {
-        if (undo == null) {
-            throw new IllegalStateException("only documents from ThalwegClient.open and create record edits for undo;"
-                    + " use an UndoRedoStackManager for others");
-        }
-        return undo;
+        return JsUndo.describe(undo.outcome);
     }
 
     @JSExport
@@ -551,7 +482,7 @@ public class JsContainer {
             if (client != null) {
                 WorkHooks.install(client, next);
             }
-            next.unsent = unsent;
+            next.unsent.listeners = unsent.listeners;
             next.setTypingInterval(typingInterval);
             next.user = user;
             next.tab = tab == null ? null : tab.continueIn(replacement.container());
@@ -559,14 +490,14 @@ public class JsContainer {
             left = true;
             next.offline = offline && replacement.container().connectionState() == ConnectionState.DISCONNECTED;
             JSObject event = Js.object();
-            Js.define(event, "container", undo == null ? next : next.recordingEdits(undoAll));
+            Js.define(event, "container", undo.manager == null ? next : next.recordingEdits(undo.withEditors));
             Js.define(event, "unsentEdits", JsStore.edits(replacement.unsent()));
             Js.define(event, "cause", Js.out(ContainerEvents.cause(replacement)));
             try {
                 JsStore.call(function, event);
             } finally {
                 if (store == null) {
-                    unsent.add(replacement.unsent(), 0, true);
+                    unsent.listeners.add(replacement.unsent(), 0, true);
                 }
             }
         });
@@ -586,11 +517,7 @@ public class JsContainer {
 
     @JSExport
     public void onUnsentEdit(JSObject listener) {
-        if (store == null) {
-            unsent.listen(listener);
-        } else {
-            store.onUnsentEdit(listener);
-        }
+        unsent.onUnsentEdit(listener);
     }
 
     @JSExport
@@ -600,20 +527,16 @@ public class JsContainer {
 
     @JSExport
     public void onReturnedWork(JSObject listener) {
-        unsent.returned.listen(listener, store != null);
-        followReturnedWork();
+        unsent.listeners.returned.listen(listener, store != null);
+        unsent.followReturned();
     }
 
     /** Adds a listener, and returns a function that removes it. */
     @JSExport
     public JSObject watchReturnedWork(JSObject listener) {
-        JSObject remove = unsent.returned.watch(listener);
-        followReturnedWork();
+        JSObject remove = unsent.listeners.returned.watch(listener);
+        unsent.followReturned();
         return remove;
-    }
-
-    private void followReturnedWork() {
-        unsent.returned.follow(store == null ? container : store.container(), this::sibling);
     }
 
     JsContainer sibling(Container other) {
@@ -622,15 +545,7 @@ public class JsContainer {
 
     @JSExport
     public JSPromise<Object> discardPending() {
-        return JsPromises.<Boolean>start(Js.undefined(), done -> {
-            if (store == null && container.locked()) {
-                container.discardPending();
-                done.succeeded(true);
-            } else {
-                JsStore.require(store).discardPending(done);
-                unsent.returned.clear();
-            }
-        }, done -> Js.undefined());
+        return JsPromises.<Boolean>start(Js.undefined(), unsent::discard, done -> Js.undefined());
     }
 
     @JSExport
@@ -689,14 +604,12 @@ public class JsContainer {
     }
 
     /** Returns the JavaScript object of a data structure. */
-    private JsChannel<?> channel(SharedObject<?, ?> object) {
+    JsChannel<?> channel(SharedObject<?, ?> object) {
         JsChannel<?> existing = channels.get(object);
         if (existing == null) {
             existing = Structures.wrap(this, object);
             channels.put(object, existing);
-            if (undo != null) {
-                track(existing);
-            }
+            undo.track(existing);
             if (followed) {
                 changes.follow(object);
             }

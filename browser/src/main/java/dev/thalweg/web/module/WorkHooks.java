@@ -94,7 +94,7 @@ final class WorkHooks {
         // The listener keeps the document in memory, so one that is only read gets none.
         if (!asks && !client.isInMemory() && (container.dirty() || document.uploads.any())) {
             asks = true;
-            document.question = PageEvents.askBeforeLeaving(document, document::isAtRisk);
+            document.question = PageEvents.askBeforeLeaving(document, document.unsent::isAtRisk);
         }
         client.user.setWorking(this, container.documentId(),
                 !container.disposed() && (container.dirty() || document.uploads.any() || unsaved));
