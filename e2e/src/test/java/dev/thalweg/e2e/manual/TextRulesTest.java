@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,6 +44,8 @@ class TextRulesTest {
 
     private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md\\b");
 
+    private static final Pattern FIGURE = Pattern.compile("\\d+(?:[.,]\\d+)*");
+
     private static final List<Path> FILES = files();
 
     @Test
@@ -60,6 +63,24 @@ class TextRulesTest {
         }
         assertThat(pages).isNotEmpty();
         assertThat(broken).as("links to files or headings that do not exist").isEmpty();
+    }
+
+    @Test
+    void theFiguresOfTheReadmeAreThoseOfTheirBenchmarks() throws IOException {
+        List<String> rows = Files.readAllLines(ROOT.resolve("README.md")).stream()
+                .filter(line -> line.startsWith("|") && line.contains("(tools/bench/README.md#")).toList();
+        List<String> sections = List.of(Files.readString(ROOT.resolve("tools/bench/README.md")).split("\n## "));
+        assertThat(rows).isNotEmpty();
+        for (String row : rows) {
+            String section = sections.stream()
+                    .filter(each -> row.contains("#" + anchor(each.substring(0, each.indexOf('\n'))) + ")"))
+                    .findFirst().orElseThrow();
+            assertThat(figures(section)).as(row).containsAll(figures(row));
+        }
+    }
+
+    private static List<String> figures(String text) {
+        return FIGURE.matcher(text).results().map(MatchResult::group).toList();
     }
 
     @Test
@@ -135,13 +156,16 @@ class TextRulesTest {
         return hash < 0 || file.toString().endsWith(".md") && anchors(file).contains(target.substring(hash + 1));
     }
 
+    private static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-');
+    }
+
     /** The anchors of a page's headings, as GitHub generates them. */
     private static Set<String> anchors(Path page) throws IOException {
         Set<String> anchors = new HashSet<>();
         Matcher heading = HEADING.matcher(withoutFencedCode(page));
         while (heading.find()) {
-            String anchor = heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}_ -]", "")
-                    .replace(' ', '-');
+            String anchor = anchor(heading.group(1));
             String unique = anchor;
             for (int i = 1; !anchors.add(unique); i++) {
                 unique = anchor + "-" + i;
