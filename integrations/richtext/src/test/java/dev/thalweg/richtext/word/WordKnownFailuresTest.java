@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Expects the wrong results that docs/known-faults.md and docs/specifications/rare-faults.md list for Word files. */
+/** Expects the wrong results that the manual lists for Word files, as faults or as limits. */
 class WordKnownFailuresTest extends RedlineFixture {
     private static final String TEXT = "Keys come on Monday.\n\nPay within thirty days.";
 
