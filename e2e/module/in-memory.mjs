@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 
 globalThis.fetch = () => assert.fail("a request was sent");
 globalThis.WebSocket = undefined;
-const { SharedCounter, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(process.argv[2])));
+const { SharedCounter, SharedDirectory, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(process.argv[2])));
 const schema = { initialObjects: { votes: SharedCounter, ...(SharedString && { text: SharedString }) } };
 const service = ThalwegClient.inMemory();
 const ada = service.client("Ada", { summaries: false });
@@ -41,6 +41,21 @@ for (const paused of [bob, undefined]) {
     assert.deepEqual(votes(), [before + 3, before + 3]);
     assert.equal(hers.initialObjects.text?.getText(), his.initialObjects.text?.getText());
 }
+// A removal is on its way while an edit of its target is stored.
+const shelf = { initialObjects: { folders: SharedDirectory } };
+const [kept, tidied] = [await ada.open("shelf", shelf), await bob.open("shelf", shelf)];
+const drafts = kept.initialObjects.folders.createSubDirectory("drafts");
+await service.settled();
+const rejections = [];
+tidied.onRejectedEdit((edit) => rejections.push(edit.code));
+service.pause(bob);
+tidied.initialObjects.folders.deleteSubDirectory("drafts");
+drafts.set("letter", "Dear Bob");
+await kept.synced();
+service.resume(bob);
+await tidied.synced().catch(() => {});
+assert.deepEqual(rejections, ["late-removal"]);
+for (const each of [kept, tidied]) assert.equal(each.initialObjects.folders.getSubDirectory("drafts")?.get("letter"), "Dear Bob");
 console.log("paused");
 
 his.disconnect();
