@@ -51,6 +51,8 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     EditTimes edits;
     /** Whether an undo or a redo may be among its pending edits. */
     boolean undoing;
+    /** The latest sequence number at which a search has found no handle in its sequenced state, or 0. */
+    int withoutHandlesAt;
 
     private final Container container;
     private String dataStoreId;

@@ -8,6 +8,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.RemovingKernel;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
@@ -235,25 +236,43 @@ final class DeletedWork {
         List<Channel> all = new ArrayList<>(from);
         Set<Channel> known = new HashSet<>(all);
         for (int i = 0; i < all.size(); i++) {
-            SharedObject<?, ?> object = all.get(i).object();
-            if (object != null && all.get(i).quarantine() == null) {
-                RemovingKernel kernel = all.get(i).removing();
-                JsonValue expected = kernel == null ? null : kernel.expected();
-                for (Channel target : targets(expected == null ? object.snapshot() : expected)) {
-                    if (known.add(target)) {
-                        all.add(target);
-                    }
+            for (Channel target : targets(all.get(i))) {
+                if (known.add(target)) {
+                    all.add(target);
                 }
             }
         }
         return all;
     }
 
+    /* Most channels are texts without handles, as those of a board's cards. A search must not load or copy them all. */
+    private Set<Channel> targets(Channel channel) {
+        boolean sequenced = channel.pendingCount() == 0 && channel.changedAt() >= 0;
+        if (sequenced && channel.changedAt() < channel.withoutHandlesAt) {
+            return Set.of();
+        }
+        SharedObject<?, ?> object = channel.isDeferred() && !EncodedHandles.mayBeIn(channel.unread()) ? null
+                : channel.object();
+        JsonValue content = JsonObject.EMPTY;
+        if (object != null && channel.quarantine() == null) {
+            RemovingKernel kernel = channel.removing();
+            JsonValue expected = kernel == null ? null : kernel.expected();
+            content = expected == null ? object.snapshot() : expected;
+        }
+        List<Handle> handles = EncodedHandles.in(content);
+        channel.withoutHandlesAt = sequenced && handles.isEmpty() ? container.sequenceNumber() : 0;
+        return targets(handles);
+    }
+
     private Set<Channel> targets(JsonValue value) {
+        return targets(EncodedHandles.in(value));
+    }
+
+    private Set<Channel> targets(List<Handle> handles) {
         Set<Channel> targets = new LinkedHashSet<>();
-        for (Handle handle : EncodedHandles.in(value)) {
+        for (Handle handle : handles) {
             Channel channel = container.stores.resolve(handle.path());
-            DataStore store = container.stores.all().get(handle.path().substring(1));
+            DataStore store = channel != null ? null : container.stores.all().get(handle.path().substring(1));
             if (channel != null) {
                 targets.add(channel);
             } else if (store != null) {

@@ -82,6 +82,52 @@ class LazyChannelsTest {
     }
 
     @Test
+    void aLateRemovalLoadsOnlyTheStructuresThatHaveHandles() {
+        String third = card("third");
+        SharedMap archive = author.container.create(SharedMap.TYPE);
+        SharedMap cards = author.container.object("cards", SharedMap.TYPE);
+        archive.set("copy", Objects.requireNonNull(cards.get("second")));
+        cards.set("archive", author.container.handle(archive).toJson());
+        rig.attach(author);
+        Peer remover = rig.join();
+
+        removeWhileTheAuthorTypes(remover, "first", "second");
+
+        assertThat(cards.keys()).containsExactlyInAnyOrder("first", "third", "archive");
+        assertThat(remover.rejected).extracting(RejectedEdit::code).containsExactly("late-removal");
+        assertThat(isDeferred(remover, third)).isTrue();
+    }
+
+    @Test
+    void aLaterSearchFindsTheHandlesThatAStructureHasGot() {
+        SharedMap archive = author.container.create(SharedMap.TYPE);
+        SharedMap cards = author.container.object("cards", SharedMap.TYPE);
+        cards.set("archive", author.container.handle(archive).toJson());
+        rig.attach(author);
+        Peer remover = rig.join();
+        removeWhileTheAuthorTypes(remover, "first");
+        archive.set("copy", Objects.requireNonNull(cards.get("second")));
+        rig.service.settle();
+
+        removeWhileTheAuthorTypes(remover, "second");
+
+        assertThat(cards.keys()).containsExactlyInAnyOrder("first", "archive");
+    }
+
+    private void removeWhileTheAuthorTypes(Peer remover, String... keys) {
+        remover.container.disconnect();
+        for (String key : keys) {
+            remover.container.object("cards", SharedMap.TYPE).delete(key);
+            remover.container.flush();
+        }
+        text(author, first).insertText(0, "the ");
+        text(author, second).insertText(0, "the ");
+        rig.service.settle();
+        remover.container.connect();
+        rig.service.advance(60_000);
+    }
+
+    @Test
     void readingAndWatchingAStringDoNotBuildItsSequence() {
         SharedString original = text(author, first);
         original.insertMarker(2, 1, JsonObject.of("markerId", JsonValue.of("m")));

@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,22 @@ public final class EncodedHandles {
     /* Trees have the deepest operations. */
     private static final JsonLimits LIMITS = new JsonLimits(TreeChannelType.MAX_DEPTH + 32,
             JsonLimits.DEFAULT.maxLength());
+    private static final String HANDLE = "__fluid_handle__";
 
     private EncodedHandles() {}
+
+    /** Returns false if a summary has no handle to a structure. */
+    public static boolean mayBeIn(@Nullable SummaryNode summary) {
+        if (summary instanceof SummaryNode.Tree tree) {
+            for (SummaryNode child : tree.entries().values()) {
+                if (mayBeIn(child)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+        return !(summary instanceof SummaryNode.Blob blob) || blob.text().contains(HANDLE);
+    }
 
     /** Returns the handles in a value, which can be a string with the JSON of an operation. */
     public static List<Handle> in(JsonValue value) {
@@ -55,7 +70,7 @@ public final class EncodedHandles {
             for (int i = 0; i < array.size(); i++) {
                 search(array.get(i), skipped, found);
             }
-        } else if (value instanceof JsonString text && (text.value().contains("__fluid_handle__")
+        } else if (value instanceof JsonString text && (text.value().contains(HANDLE)
                 || text.value().contains("/_blobs/"))) {
             try {
                 search(JsonValue.parse(text.value(), LIMITS), skipped, found);
