@@ -287,7 +287,8 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         private @Nullable ProtocolException undecodable;
         private boolean applied;
         private boolean missesCopy;
-        private boolean checksLate;
+        /* What its author has not seen, if late edits are checked. */
+        private LateCheck.@Nullable Missed missed;
         /* Those of the first message that has any. */
         private MessageDecoder.Marks first = MessageDecoder.Marks.NONE;
 
@@ -396,7 +397,16 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
 
         @Override
         public void checkLateEdits() {
-            checksLate = true;
+            SequencedMessage message = messages.get(0);
+            String clientId = String.valueOf(message.clientId());
+            int reference = message.referenceSequenceNumber();
+            // A summary does not tell where others have edited.
+            missed = container.submissions.late.received.since(clientId, reference, reference < base.sequenceNumber()
+                    && container.parts.recent.hasOtherAfter(reference, clientId, first.batchId()));
+            // A batch that is sent again gets only the exact check, so that a wrong forecast cannot hold it up for ever.
+            if (problem == null && !isOvertaken(first) && new LateForecast(container, operations, missed).isLate()) {
+                problem = new Problem(Kind.OUTDATED, Reasons.outdated());
+            }
         }
 
         @Override
@@ -425,13 +435,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             bytes += size.bytes();
             ReceivedEdits received = container.submissions.late.received;
             try {
-                SequencedMessage message = messages.get(0);
-                String clientId = String.valueOf(message.clientId());
-                int reference = message.referenceSequenceNumber();
-                // A summary does not tell where others have edited.
-                received.check(
-                        !checksLate ? null : received.since(clientId, reference, reference < base.sequenceNumber()
-                                && container.parts.recent.hasOtherAfter(reference, clientId, first.batchId())));
+                received.check(missed);
                 for (int i = 0; i < messages.size() && (found == null || !found.refuses()); i++) {
                     process(messages.get(i));
                 }

@@ -54,11 +54,16 @@ class LateCheck implements Effects {
     @Nullable
     String code() {
         for (Channel each : endangered) {
-            if (code == null && edited.lacksHandleTo(each.path())) {
+            if (code == null && isDetached(each)) {
                 code = REMOVAL;
             }
         }
         return code;
+    }
+
+    /** Returns whether no handle leads to a channel after the batch. */
+    boolean isDetached(Channel endangered) {
+        return edited.lacksHandleTo(endangered.path());
     }
 
     @Override

@@ -147,8 +147,8 @@ public interface Replica {
         boolean missesCopy();
 
         /**
-         * Makes {@link #apply} find the problem {@link Problem.Kind#OUTDATED} if the batch destroys an edit that its author
-         * has not seen. Only for authors that then return it.
+         * Gives the batch the problem {@link Problem.Kind#OUTDATED}, now or in {@link #apply}, if it destroys an edit that
+         * its author has not seen. Only for authors that then return it.
          */
         void checkLateEdits();
 

@@ -59,8 +59,8 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
     @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/more.md.")
     private @Nullable Path page;
 
-    /* The batches that the service has applied and then refused. */
     private final AtomicInteger refusals = new AtomicInteger();
+    private final AtomicInteger loads = new AtomicInteger();
     private final AtomicInteger removedCards = new AtomicInteger();
 
     @Override
@@ -80,8 +80,8 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
                 .settings(settings -> settings.withMonitor(new Refusals()))
                 .tenant("bench", UUID.randomUUID().toString())
                 .start()) {
-            table = "| the other users | refused edits | keys | median wait, ms | p90, ms | longest, ms |\n"
-                    + "|---|--:|--:|--:|--:|--:|\n" + besideRejections(service) + besideLateEdits(service);
+            table = "| the other users | refused edits | loads of the replica | keys | median wait, ms | p90, ms | longest, ms |\n"
+                    + "|---|--:|--:|--:|--:|--:|--:|\n" + besideRejections(service) + besideLateEdits(service);
         } finally {
             try (Stream<Path> files = Files.walk(folder)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -110,8 +110,8 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
 
     /* It has a board of its own, because the rejections have used up the refusal-time of theirs. */
     private String besideLateEdits(EmbeddedService service) throws InterruptedException {
-        try (Board board = new Board(service, "late");
-                SharedDocument<Container> author = join(service.client("author").open("late", BOARD))) {
+        try (Board board = new Board(service, "late")) {
+            SharedDocument<Container> author = board.open(service, "author");
             for (SharedDocument<Container> other : board.others) {
                 board.repeat(other, () -> removeUnseenWords(other, author));
             }
@@ -157,8 +157,8 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
             Thread.sleep(PAUSE);
         }
         double[] waits = millis.build().sorted().toArray();
-        return String.format(Locale.ROOT, "| %s | %,d | %,d | %,.1f | %,.1f | %,.1f |\n", others, refusals.get(),
-                waits.length, Rounds.median(waits), waits[waits.length * 9 / 10], waits[waits.length - 1]);
+        return String.format(Locale.ROOT, "| %s | %,d | %,d | %,d | %,.1f | %,.1f | %,.1f |\n", others, refusals.get(),
+                loads.get(), waits.length, Rounds.median(waits), waits[waits.length * 9 / 10], waits[waits.length - 1]);
     }
 
     private static void type(SharedDocument<Container> typist) {
@@ -170,18 +170,28 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
     private final class Board implements AutoCloseable {
         final SharedDocument<Container> typist;
         final List<SharedDocument<Container>> others = new ArrayList<>();
+        private final String id;
+        private final List<SharedDocument<Container>> opened = new ArrayList<>();
         private final ExecutorService repetitions = Executors.newCachedThreadPool();
         private volatile boolean closed;
 
         Board(EmbeddedService service, String id) {
+            this.id = id;
             typist = join(service.client("typist").open(id, BOARD, RejectedUsersBenchmark.this::addCards));
             for (int i = 0; i < users; i++) {
-                others.add(join(service.client("user " + i).open(id, BOARD)));
+                others.add(open(service, "user " + i));
             }
             for (int i = 0; i < WARM_UP_KEYS; i++) {
                 type(typist);
             }
             refusals.set(0);
+            loads.set(0);
+        }
+
+        /** Opens it for a further user, until the last repetition has ended. */
+        SharedDocument<Container> open(EmbeddedService service, String user) {
+            opened.add(join(service.client(user).open(id, BOARD)));
+            return opened.getLast();
         }
 
         /** Makes an edit now, and again whenever the user gets it back. */
@@ -198,12 +208,17 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
         public void close() {
             closed = true;
             repetitions.close();
-            others.forEach(SharedDocument::discardAndClose);
+            opened.forEach(SharedDocument::discardAndClose);
             typist.close();
         }
     }
 
     private final class Refusals implements ServerMonitor {
+        @Override
+        public void replicaLoaded(DocumentKey document, long nanos) {
+            loads.incrementAndGet();
+        }
+
         @Override
         public void rejected(DocumentKey document, String reason) {
             refusals.incrementAndGet();
