@@ -17,6 +17,7 @@ import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.auth.internal.JournalAuthority;
 import dev.thalweg.server.auth.internal.OpenConnections;
+import dev.thalweg.server.auth.internal.Postponement;
 import dev.thalweg.server.auth.internal.ProgramAccess;
 import dev.thalweg.server.auth.internal.Revocation;
 import dev.thalweg.server.auth.internal.Revocations;
@@ -334,6 +335,9 @@ public final class ThalwegServer implements AutoCloseable {
 
     /** Invalidates some tokens, such as those of one login. Not API. */
     public void revoke(Revocation.Target target) throws ServerException {
+        if (Postponement.takes(target, this::revoke)) {
+            return;
+        }
         String whose = target.user().isEmpty() ? "the document " + target.document() : target.user();
         try {
             authority.revoke(target);

@@ -7,6 +7,7 @@ import static dev.thalweg.e2e.samples.Articles.status;
 import static dev.thalweg.e2e.samples.Articles.title;
 import static dev.thalweg.e2e.samples.Articles.write;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
@@ -15,8 +16,17 @@ import com.microsoft.playwright.options.RequestOptions;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +37,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Logouts with remember-me, in two instances of {@code e2e/articles} that share PostgreSQL and their sessions. */
 @Tag("interop")
 class LogoutIT {
+    private static final Duration WAIT = Duration.ofMinutes(1);
     private static final String ENDED = "Your session has ended";
     private static final String RECORD_ENDS = """
             () => {
@@ -140,6 +151,98 @@ class LogoutIT {
 
         assertThat(first.row(id)).startsWith("Slow to save|");
         assertLoggedOut(laptop);
+    }
+
+    @Test
+    void aLogoutWhileTheFirstTokenIsPreparedLeavesNone() throws Exception {
+        Session ada = new Session();
+        // The first query of an instance can exceed its time limit.
+        await().atMost(WAIT).until(() -> new Session().askForToken().join().statusCode() == 200);
+        try (Connection holder = postgres.getPostgresDatabase().getConnection();
+                Statement sql = holder.createStatement()) {
+            holder.setAutoCommit(false);
+            sql.execute("lock table article");
+            var token = ada.askForToken();
+            awaitWaiting(sql, "relation");
+            ada.logOut().join();
+            holder.commit();
+
+            assertThat(token.join().statusCode()).isEqualTo(401);
+        }
+    }
+
+    @Test
+    void aLogoutThatHasReadItsSessionBeforeTheFirstTokenEndsThatToken() throws Exception {
+        Session ada = new Session();
+        try (Connection holder = postgres.getPostgresDatabase().getConnection();
+                Statement sql = holder.createStatement()) {
+            sql.execute("""
+                    create function hold() returns trigger language plpgsql
+                      as 'begin perform pg_advisory_xact_lock(7); return null; end';
+                    create trigger hold before delete on spring_session execute function hold();
+                    select pg_advisory_lock(7)""");
+            var logout = ada.logOut();
+            awaitWaiting(sql, "advisory");
+            String token = await().atMost(WAIT)
+                    .until(() -> ada.askForToken().join(), response -> response.statusCode() == 200).body()
+                    .replaceFirst(".*:\"(.+)\".*", "$1");
+            assertThat(ada.statusWith(token)).isEqualTo(200);
+            sql.execute("select pg_advisory_unlock(7)");
+            logout.join();
+            sql.execute("drop function hold cascade");
+
+            await().atMost(WAIT).until(() -> ada.statusWith(token) == 403);
+        }
+    }
+
+    private static void awaitWaiting(Statement sql, String lock) {
+        await().atMost(WAIT).pollInterval(Duration.ofMillis(10)).until(() -> {
+            try (ResultSet found = sql.executeQuery("select from pg_locks where not granted and locktype = '" + lock + "'")) {
+                return found.next();
+            }
+        });
+    }
+
+    /** A login without a token. Its requests can overlap, unlike those of Playwright. */
+    private final class Session {
+        private final HttpClient http = HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+        private final String csrf;
+
+        Session() {
+            send(post("/login", "username=ada&password=secret&_csrf=" + csrfOf("/login"))).join();
+            csrf = csrfOf("/logout");
+        }
+
+        CompletableFuture<HttpResponse<String>> askForToken() {
+            return send(request(first, "/thalweg/token?document=article-" + id));
+        }
+
+        CompletableFuture<HttpResponse<String>> logOut() {
+            return send(post("/logout", "_csrf=" + csrf));
+        }
+
+        int statusWith(String token) {
+            return send(request(first, "/thalweg/documents/north/article-" + id).header("Authorization",
+                    "Bearer " + token)).join().statusCode();
+        }
+
+        private String csrfOf(String page) {
+            return send(request(second, page)).join().body()
+                    .replaceFirst("(?s).*name=\"_csrf\"[^>]* value=\"([^\"]+)\".*", "$1");
+        }
+
+        private HttpRequest.Builder post(String path, String form) {
+            return request(second, path).header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(HttpRequest.BodyPublishers.ofString(form));
+        }
+
+        private static HttpRequest.Builder request(Articles instance, String path) {
+            return HttpRequest.newBuilder(URI.create(instance.address() + path)).version(HttpClient.Version.HTTP_1_1);
+        }
+
+        private CompletableFuture<HttpResponse<String>> send(HttpRequest.Builder request) {
+            return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
+        }
     }
 
     /* Returns a page with the article, in a browser in which Ada has ticked "Remember me". */

@@ -3,7 +3,8 @@ package dev.thalweg.spring;
 /**
  * Invalidates the tokens of a user and closes their connections. The user's pages then request new tokens, so they continue
  * with the role that the {@link DocumentAuthorizer} now returns, or close with the status 403. Call it after the change of
- * the role has been committed. Calls take up to a second.
+ * the role has been committed. Calls take up to a second. In a listener of {@code LogoutSuccessEvent}, they return at once,
+ * and the user is revoked a second after the request, when the browser has deleted its cookies.
  */
 public interface AccessRevoker {
     /**

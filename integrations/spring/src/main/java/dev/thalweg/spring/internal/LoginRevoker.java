@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerException;
+import dev.thalweg.server.auth.internal.Postponement.Store;
 import dev.thalweg.server.auth.internal.Revocation.Target;
 import java.time.Duration;
 import java.util.Set;
@@ -20,14 +21,11 @@ final class LoginRevoker implements SmartLifecycle, AutoCloseable {
      */
     private static final Duration DELAY = Duration.ofSeconds(1);
 
-    /** Stores a revocation. */
-    interface Store {
-        void revoke(Target login) throws ServerException;
-    }
+    private record Pending(Target target, Store store) {}
 
     private final Store store;
     private final Duration tokenLifetime;
-    private final Set<Target> pending = ConcurrentHashMap.newKeySet();
+    private final Set<Pending> pending = ConcurrentHashMap.newKeySet();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
             Thread.ofPlatform().name("thalweg-logouts").daemon().inheritInheritableThreadLocals(false).factory(),
             new ThreadPoolExecutor.DiscardPolicy());
@@ -41,12 +39,18 @@ final class LoginRevoker implements SmartLifecycle, AutoCloseable {
 
     /** Revokes the tokens of a login soon, and tries again until they have expired. */
     void add(Target login) {
+        add(login, store);
+    }
+
+    /** Does the same for a revocation that the application has asked for during a logout. */
+    void add(Target target, Store destination) {
+        Pending login = new Pending(target, destination);
         if (pending.add(login)) {
             schedule(login, System.nanoTime() + tokenLifetime.toNanos(), System.Logger.Level.WARNING);
         }
     }
 
-    private void schedule(Target login, long expiry, System.Logger.Level level) {
+    private void schedule(Pending login, long expiry, System.Logger.Level level) {
         Runnable attempt = () -> {
             if (System.nanoTime() - expiry > 0) {
                 pending.remove(login);
@@ -59,13 +63,13 @@ final class LoginRevoker implements SmartLifecycle, AutoCloseable {
                 TimeUnit.MILLISECONDS);
     }
 
-    private boolean revoke(Target login, System.Logger.Level level) {
+    private boolean revoke(Pending login, System.Logger.Level level) {
         try {
-            store.revoke(login);
+            login.store.revoke(login.target);
             pending.remove(login);
             return true;
         } catch (ServerException | RuntimeException e) {
-            LOG.log(level, "The pages of " + SafeLog.value(login.user()) + " still have access after a logout", e);
+            LOG.log(level, "The pages of " + SafeLog.value(login.target.user()) + " still have access after a logout", e);
             return false;
         }
     }
@@ -79,7 +83,7 @@ final class LoginRevoker implements SmartLifecycle, AutoCloseable {
     @Override
     public void stop() {
         running = false;
-        for (Target login : pending) {
+        for (Pending login : pending) {
             if (!revoke(login, System.Logger.Level.WARNING)) {
                 return;
             }

@@ -11,6 +11,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.server.auth.internal.Postponement;
 import dev.thalweg.server.auth.internal.Revocation;
 import java.io.IOException;
 import java.net.URI;
@@ -65,6 +66,9 @@ final class RemoteService implements Service {
 
     @Override
     public void revoke(String userId, @Nullable String documentId) {
+        if (Postponement.takes(new Revocation.Target(userId, tenant, "", ""), this::endLogin)) {
+            return;
+        }
         String body = JsonObject.builder().put("user", userId).putIfPresent("document", documentId).build().toJson();
         String path = "/api/accounts/tenants/" + Percent.encode(tenant) + "/revocations";
         HttpResponse<String> response = send(HttpRequest.newBuilder(URI.create(url + path)).timeout(REVOCATION_TIMEOUT)

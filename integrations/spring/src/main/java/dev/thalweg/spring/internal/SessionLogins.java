@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +45,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
  *
  * A login can copy the attributes to a new session. A concurrent request then takes their ids for ended, so an id is
  * used for new tokens only in the session that has created it.
+ *
+ * With Spring Session, a concurrent logout can miss a new attribute, so its StoredLogin is watched for a while.
  */
 final class SessionLogins extends OncePerRequestFilter
         implements DocumentTokens.Logins, ApplicationListener<LogoutSuccessEvent>, Ordered {
@@ -52,6 +56,8 @@ final class SessionLogins extends OncePerRequestFilter
     private final ThalwegProperties properties;
     private final Supplier<DocumentTokens> tokens;
     private final Consumer<Revocation.Target> ended;
+    private final ExecutorService watches = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("thalweg-login").factory());
 
     SessionLogins(ThalwegProperties properties, Supplier<DocumentTokens> tokens, Consumer<Revocation.Target> ended) {
         this.properties = properties;
@@ -83,13 +89,15 @@ final class SessionLogins extends OncePerRequestFilter
         if (request == null || !request.hadSession) {
             return null;
         }
+        StoredLogin stored = request.stored;
         // As text, which every store of sessions can serialize.
         String owner = JsonObject.builder()
                 .put("tenant", Objects.requireNonNullElse(grant.tenantId(), properties.tenant()))
-                .put("user", Credential.user(grant.user())).put("created", request.created).build().toJson();
+                .put("user", Credential.user(grant.user())).put("created", request.created)
+                .putIfPresent("session", stored == null ? null : stored.name()).build().toJson();
         // Also one that a logout has removed while the authorizer ran: the token must end with it.
         String id = request.seen.entrySet().stream().filter(login -> login.getValue().equals(owner))
-                .map(Map.Entry::getKey).findAny().orElseGet(() -> add(session, owner));
+                .map(Map.Entry::getKey).findAny().orElseGet(() -> add(request, session, owner));
         if (id == null) {
             throw new Refusal(401, "You are not logged in");
         }
@@ -98,12 +106,18 @@ final class SessionLogins extends OncePerRequestFilter
     }
 
     /* Returns null if the session has ended. */
-    private static @Nullable String add(@Nullable HttpSession session, String owner) {
+    private @Nullable String add(WatchedRequest request, @Nullable HttpSession session, String owner) {
         if (session == null) {
             return null;
         }
+        String id = UUID.randomUUID().toString();
+        StoredLogin stored = request.stored;
+        // A session that this request has begun is not stored yet, and no other request knows it.
+        if (stored != null && stored.sessionId().equals(request.getRequestedSessionId())
+                && !stored.watch(watches, () -> report(id, owner))) {
+            return null;
+        }
         try {
-            String id = UUID.randomUUID().toString();
             session.setAttribute(PREFIX + id, owner);
             return id;
         } catch (IllegalStateException invalidated) {
@@ -116,8 +130,9 @@ final class SessionLogins extends OncePerRequestFilter
         WatchedRequest request = CURRENT.get();
         HttpSession session = request == null ? null : request.getSession(false);
         // An application can keep the session at a logout.
-        if (session != null) {
+        if (request != null && session != null) {
             loginsIn(session).keySet().forEach(id -> session.removeAttribute(PREFIX + id));
+            StoredLogin.end(request, session);
         }
         if (event.getAuthentication() instanceof RememberMeAuthenticationToken remembered) {
             reportAllSessions(remembered);
@@ -169,6 +184,11 @@ final class SessionLogins extends OncePerRequestFilter
     }
 
     @Override
+    public void destroy() {
+        watches.shutdownNow();
+    }
+
+    @Override
     public int getOrder() {
         return StaleCookieFilter.ORDER;
     }
@@ -179,6 +199,7 @@ final class SessionLogins extends OncePerRequestFilter
         volatile boolean hadSession;
         /* That of the latest session. Unlike its id, this time changes only if the session is replaced. */
         volatile long created;
+        volatile @Nullable StoredLogin stored;
 
         WatchedRequest(HttpServletRequest request) {
             super(request);
@@ -197,6 +218,7 @@ final class SessionLogins extends OncePerRequestFilter
                 seen.putAll(loginsIn(session));
                 try {
                     created = session.getCreationTime();
+                    stored = StoredLogin.of(this, session);
                 } catch (IllegalStateException invalidated) {
                     // Another request has just ended it, so no id can be added to it.
                 }

@@ -1,5 +1,7 @@
 package dev.thalweg.spring.internal;
 
+import dev.thalweg.server.auth.internal.Postponement;
+import dev.thalweg.server.auth.internal.Revocation;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
@@ -13,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +27,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
 /**
  * Hides the cookies of a browser that has just logged out from its requests below {@code thalweg.path}.
  *
- * <p>If an application revokes tokens during a logout, pages ask for new ones before the browser has received the response
- * that deletes its cookies. Remember-me would then log the user in again, with a new session.
+ * <p>A page can ask for a token before the browser has received the response that deletes its cookies. Remember-me would
+ * then log the user in again, with a new session. Other instances do not know these cookies, so the filter also postpones
+ * what would make pages ask: the revocations of the application's listeners.
  */
 final class StaleCookieFilter extends OncePerRequestFilter implements ApplicationListener<LogoutSuccessEvent>, Ordered {
     /** After Spring Session's filter and before Spring Security's. As a listener, it precedes those of the application. */
@@ -33,11 +37,13 @@ final class StaleCookieFilter extends OncePerRequestFilter implements Applicatio
     private static final ThreadLocal<@Nullable HttpServletRequest> CURRENT = new ThreadLocal<>();
 
     private final String path;
+    private final BiConsumer<Revocation.Target, Postponement.Store> later;
     /* The cookies of the last minute's logouts, by the ids of their sessions. */
     private final Map<String, Set<String>> stale = new ConcurrentHashMap<>();
 
-    StaleCookieFilter(String path) {
+    StaleCookieFilter(String path, BiConsumer<Revocation.Target, Postponement.Store> later) {
         this.path = path;
+        this.later = later;
     }
 
     @Override
@@ -51,6 +57,7 @@ final class StaleCookieFilter extends OncePerRequestFilter implements Applicatio
                     : request, response);
         } finally {
             CURRENT.remove();
+            Postponement.end().forEach(later);
         }
     }
 
@@ -62,6 +69,7 @@ final class StaleCookieFilter extends OncePerRequestFilter implements Applicatio
             Set<String> cookies = Stream.of(request.getCookies()).map(StaleCookieFilter::text)
                     .collect(Collectors.toSet());
             stale.put(session, cookies);
+            Postponement.begin();
             CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES).execute(() -> stale.remove(session, cookies));
         }
     }

@@ -75,8 +75,8 @@ public final class WebBeans {
     }
 
     @Bean
-    StaleCookieFilter thalwegStaleCookies(ThalwegProperties properties) {
-        return new StaleCookieFilter(properties.path());
+    StaleCookieFilter thalwegStaleCookies(ThalwegProperties properties, ObjectProvider<LoginRevoker> revoker) {
+        return new StaleCookieFilter(properties.path(), (target, store) -> revoker.getObject().add(target, store));
     }
 
     @Bean

@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.server.auth.internal.Postponement;
 import dev.thalweg.server.auth.internal.Revocation.Target;
 import java.time.Duration;
 import java.util.Set;
@@ -17,7 +18,7 @@ class LoginRevokerTest {
     @Test
     void aRevocationIsRepeatedUntilItIsStored() {
         AtomicInteger attempts = new AtomicInteger();
-        LoginRevoker.Store store = login -> {
+        Postponement.Store store = login -> {
             if (attempts.incrementAndGet() == 1) {
                 throw new IllegalStateException("the storage of the test is full");
             }
@@ -33,7 +34,7 @@ class LoginRevokerTest {
     void revocationsOfWholeUsersDelayNoOthers() {
         Set<String> begun = ConcurrentHashMap.newKeySet();
         CompletableFuture<Boolean> settled = new CompletableFuture<>();
-        LoginRevoker.Store store = login -> {
+        Postponement.Store store = login -> {
             begun.add(login.user());
             if (login.session().isEmpty()) {
                 settled.join();

@@ -1,12 +1,15 @@
 package dev.thalweg.spring.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.AccessRevoker;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
 import jakarta.servlet.ServletException;
@@ -367,7 +370,30 @@ class LogoutsTest {
         }
     }
 
-    /* As if a listener had revoked the user's tokens. The browser still has the cookies that the logout deletes. */
+    /* A revocation makes pages ask for tokens, also at instances that do not know of the logout. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatAListenerRevokesEndsOnlyAfterTheResponseThatDeletesTheCookies(boolean atTheService) throws Exception {
+        try (var plain = start("thalweg.embedded.in-memory=true")) {
+            Device laptop = new Device(plain).logIn();
+            Device phone = new Device(plain).logIn();
+            String token = phone.token();
+            assertThat(phone.opens(token)).isTrue();
+            List<Boolean> opens = new CopyOnWriteArrayList<>();
+            DURING_LOGOUT.set(() -> {
+                assertThatCode(atTheService ? () -> plain.getBean(EmbeddedService.class).revoke("ada")
+                        : () -> plain.getBean(AccessRevoker.class).revoke("ada")).doesNotThrowAnyException();
+                opens.add(phone.opens(token));
+            });
+
+            laptop.post("/logout", "");
+
+            assertThat(opens).containsExactly(true);
+            phone.awaitRevoked(token);
+        }
+    }
+
+    /* As if a page renewed its token. The browser still has the cookies that the logout deletes. */
     @Test
     void noRequestDuringALogoutLogsInAgain() throws Exception {
         try (var plain = start("thalweg.embedded.in-memory=true")) {
