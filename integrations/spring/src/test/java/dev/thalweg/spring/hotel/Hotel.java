@@ -59,6 +59,17 @@ public final class Hotel {
         @ManyToMany
         @JoinTable(name = "alternative", joinColumns = @JoinColumn(name = "booking"), inverseJoinColumns = @JoinColumn(name = "room"))
         public List<Room> alternatives;
+        @ElementCollection
+        public List<Charge> charges;
+    }
+
+    /** It has no {@code equals}. */
+    @Embeddable
+    public static class Charge {
+        public String item;
+        public Integer cents;
+        @ManyToOne
+        public Room place;
     }
 
     @Entity(name = "Guest")

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares the values with which Hibernate has loaded an entity with its row, including those that a form lacks. */
 final class LoadedStates {
-    /* A column of an embeddable. */
-    private record Embedded(String expression, Type type, @Nullable Object loaded) {}
+    /** A column of an embeddable. */
+    record Embedded(String expression, Type type, @Nullable Object loaded) {}
 
     private static final boolean[] CHECKED = {true};
 
@@ -44,20 +44,36 @@ final class LoadedStates {
         for (int i = 0; i < types.length; i++) {
             if (types[i] instanceof ComponentType && persister.getPropertyUpdateability()[i]
                     && loaded[i] != LazyPropertyInitializer.UNFETCHED_PROPERTY) {
-                addColumns("e." + persister.getPropertyNames()[i], types[i], loaded[i], columns);
+                columns.addAll(columns("e." + persister.getPropertyNames()[i], types[i], loaded[i]));
             }
         }
         if (columns.isEmpty()) {
             return false;
         }
         Object[] values = entities
-                .createQuery("select " + columns.stream().map(Embedded::expression).collect(Collectors.joining(", "))
-                        + ", id(e) from " + entities.getMetamodel().entity(persister.getMappedClass()).getName()
+                .createQuery("select " + expressions(columns) + ", id(e) from "
+                        + entities.getMetamodel().entity(persister.getMappedClass()).getName()
                         + " e where id(e) = :key", Object[].class)
                 .setParameter("key", event.getId()).setFlushMode(FlushModeType.COMMIT).getResultList().stream()
                 .findFirst().orElse(null);
-        return values == null || IntStream.range(0, columns.size())
+        return values == null || differ(columns, values, session);
+    }
+
+    static String expressions(List<Embedded> columns) {
+        return columns.stream().map(Embedded::expression).collect(Collectors.joining(", "));
+    }
+
+    /** Returns whether the result of their {@link #expressions} has other values than some columns. */
+    static boolean differ(List<Embedded> columns, Object[] values, SessionImplementor session) {
+        return IntStream.range(0, columns.size())
                 .anyMatch(i -> columns.get(i).type.isModified(values[i], columns.get(i).loaded, CHECKED, session));
+    }
+
+    /** Returns the columns of an embeddable, or of null, which a query reaches by some path. */
+    static List<Embedded> columns(String path, Type type, @Nullable Object value) {
+        List<Embedded> columns = new ArrayList<>();
+        addColumns(path, type, value, columns);
+        return columns;
     }
 
     private static void addColumns(String path, Type type, @Nullable Object value, List<Embedded> columns) {

@@ -14,6 +14,7 @@ import org.hibernate.LockMode;
 import org.hibernate.SessionEventListener;
 import org.hibernate.collection.spi.AbstractPersistentCollection;
 import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.dialect.H2Dialect;
 import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -197,8 +198,14 @@ final class WriteLocks {
             CollectionPersister persister = model.getCollectionDescriptor(list.getRole());
             changed(target(persister.getOwnerEntityPersister(), session.getIdentifier(list.getOwner())),
                     persister.getAttributeMapping().getAttributeName());
-            if ((counts != null && !counts.beforeUpdate(persister, list)) || hasOtherElements(persister, list)) {
-                outdated(list);
+            // As for an entity, the next attempt needs no comparison if this one fails.
+            boolean differs = true;
+            try {
+                differs = (counts != null && !counts.beforeUpdate(persister, list)) || hasOtherElements(persister, list);
+            } finally {
+                if (differs) {
+                    outdated(list);
+                }
             }
         }
     }
@@ -206,14 +213,18 @@ final class WriteLocks {
     /* Locks and compares a list that only a hook changes. The counts have locked it already. */
     private boolean hasOtherElements(CollectionPersister persister, PersistentCollection<?> list) {
         Target target = ElementCounts.target(list);
-        if (!ElementCounts.isRewritten(persister, list) || !LoadedElements.canCompare(persister, list)
-                || !locked.add(target)) {
+        if (!ElementCounts.isRewritten(persister, list) || !LoadedElements.canCompare(persister, list)) {
             return false;
+        }
+        LoadedElements elements = new LoadedElements(entities, persister, list);
+        if (!locked.add(target)) {
+            // No lock of H2 keeps out new elements.
+            return session.getJdbcServices().getDialect() instanceof H2Dialect && elements.areIncomplete();
         }
         if (counts == null) {
             lockWithOwner(persister, target.key(), EntityLocks.Kind.UPDATE);
         }
-        return LoadedElements.isOutdated(entities, persister, list);
+        return elements.areOutdated();
     }
 
     void afterUpdate(PersistentCollection<?> list) {

@@ -263,6 +263,14 @@ abstract class ApplicationLinkTest extends JpaLinkTest {
     }
 
     @Test
+    void aChoiceThatTwoUsersHaveTickedIsStoredOnce() {
+        var form = openQuote(key);
+        save(form, tree -> tree.root().array("tags", String.class).add("a"));
+        save(form, tree -> tree.root().array("tags", String.class).add("a"));
+        assertThat(select("tags from quote_tags")).containsExactly("a");
+    }
+
+    @Test
     void anInverseSideIsWrittenThroughItsOwnerAlsoForNewAndDeletedRows() {
         var form = openQuote(key);
         String offers = "concat(quantity, suppliers_id) from supplier_offers join line on id = offers_id";

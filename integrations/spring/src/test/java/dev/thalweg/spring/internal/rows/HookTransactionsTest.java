@@ -32,6 +32,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -249,7 +250,6 @@ abstract class HookTransactionsTest {
 
     @Test
     void anElementThatIsCommittedWhileHibernateRewritesItsListStays() throws SQLException {
-        assumeTrue(server != null, "H2 does not lock the parent of a new row");
         sql.update("insert into booking_wishes (booking_id, wishes) values (?, 'view')", key);
         var form = open(key);
         CompletableFuture<Boolean> loaded = new CompletableFuture<>();
@@ -307,6 +307,34 @@ abstract class HookTransactionsTest {
         assertThat(sql.queryForList("select room from alternative where booking = ?", Long.class, key))
                 .containsExactlyInAnyOrder(key, jobRuns ? key + 1 : key);
         assertThat(calls).hasValue(jobRuns ? 2 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"select 1 | bar5 spa | 1",
+        "update booking_charges set cents = 7 where item = 'bar' and booking_id = KEY | bar7 spa | 2",
+        "delete from booking_charges where item = 'spa' and booking_id = KEY | bar5 | 2",
+        "insert into booking_charges (booking_id, item) values (KEY, 'spa') | bar5 spa spa | 2"})
+    void aHookThatAddsToAListOfEmbeddablesRevertsNoElementOfAJob(String job, String elements, int attempts) {
+        sql.update("insert into booking_charges (booking_id, item, cents, place_id) values (?, 'bar', 5, ?),"
+                + " (?, 'spa', null, null)", key, key + 1, key);
+        var form = open(key);
+        AtomicInteger calls = new AtomicInteger();
+        // In MariaDB, the lock of the owner keeps the job out.
+        assumeTrue(!job.startsWith("insert") || server == null || server.url().contains("postgres"));
+        around((booking, edit, write) -> {
+            edit.run();
+            if (!booking.charges.isEmpty() && calls.incrementAndGet() == 1) {
+                result(inAnotherThread(job.replace("KEY", "" + key)));
+            }
+            Hotel.Charge fee = new Hotel.Charge();
+            fee.item = "fee";
+            booking.charges.add(fee);
+        });
+        save(form, set("night", 2));
+        assertThat(sql.query("select item, cents from booking_charges where booking_id = ?",
+                (row, index) -> row.getString(1) + Objects.toString(row.getObject(2), ""), key))
+                .containsExactlyInAnyOrder((elements + " fee").split(" ", -1));
+        assertThat(calls).hasValue(attempts);
     }
 
     @Test
