@@ -46,6 +46,14 @@ class RestoredMarkupTest {
     }
 
     @Test
+    void wordsAlsoEnterAnElementWhoseDeletionWasStored() {
+        String page = column.export.replace("<p>Costs 120 euros", "<p style='white-space: pre-wrap'>Costs WORD euros");
+        column.set(ADA, page.replace("WORD", ""));
+        column.reload();
+        assertThat(column.set(ADA, page.replace("WORD", "95"))).isEqualTo(PAGE.replace(">120<", ">95<"));
+    }
+
+    @Test
     void aNewBlockDoesNotGetTheMarkupOfADeletedOne() {
         column.replace(ADA, "<p>Two years</p>", "");
         assertThat(column.replace(ADA, "euros</p>", "euros</p><p>Delivery</p>")).doesNotContain("class=c");

@@ -62,17 +62,14 @@ public final class KeptMarkup {
                 checked(lines, history, revise(lines, lines, before, after, boundaries, rewriter(lines)::edit)));
     }
 
-    /**
-     * Does the same for an edit that has deleted blocks. The exports do not tell these from equal ones.
-     *
-     * @param equalAfter how many of the next blocks repeat the deleted ones
-     */
-    public @Nullable Revised delete(String column, String before, String after, EditHistory history, int equalAfter) {
+    /** Does the same for an edit that has deleted blocks which the exports do not tell from their neighbours. */
+    public @Nullable Revised delete(String column, String before, String after, EditHistory history,
+            DeletedBlocks deleted) {
         String lines = lines(column);
-        Rewriter rewriter = rewriter(lines);
+        Rewriter rewriter = new Rewriter(format, TemplateSyntax.of(lines), deleted);
         // An excerpt can end before the deleted blocks.
-        return withLineEnds(column, checked(lines, history, revise(lines, lines, before, after, Boundaries.NONE,
-                (parsed, from, to) -> rewriter.deletion(parsed, from, to, equalAfter))));
+        return withLineEnds(column,
+                checked(lines, history, revise(lines, lines, before, after, Boundaries.NONE, rewriter::edit)));
     }
 
     /** Does the same for a column that equals its export, and so gets the next one. */
@@ -113,7 +110,7 @@ public final class KeptMarkup {
     }
 
     private Rewriter rewriter(String column) {
-        return new Rewriter(format, TemplateSyntax.of(column));
+        return new Rewriter(format, TemplateSyntax.of(column), DeletedBlocks.NONE);
     }
 
     /* The partner or the original of a tag can be outside the excerpt, so these checks need the whole column. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what an edit has kept: first whole blocks, then words, then characters. Sets {@link Unit#kept}. */
@@ -24,31 +25,30 @@ final class Matching {
     private final Map<LocatedBlock, LocatedBlock> lastUsers = new HashMap<>();
 
     static Matching of(ParsedHtml column, ParsedHtml export) {
-        return of(column, export, 0);
+        return of(column, export, DeletedBlocks.NONE);
     }
 
-    /** @param equalAfter how many of the blocks after the deleted ones repeat these, and so could be taken for them */
-    static Matching of(ParsedHtml column, ParsedHtml export, int equalAfter) {
+    static Matching of(ParsedHtml column, ParsedHtml export, DeletedBlocks deleted) {
         List<LocatedBlock> blocks = export.source.html.isEmpty() ? List.of() : export.blocks;
         LocatedBlock last = column.blocks.getLast();
         boolean endsWithEmptyParagraph = last.units.isEmpty() && last.type.equals("paragraph")
                 && last.content.path.isEmpty();
-        return new Matching(column.blocks, export.endsWithSpareParagraph() && !endsWithEmptyParagraph
-                ? blocks.subList(0, blocks.size() - 1) : blocks, equalAfter);
+        List<LocatedBlock> wanted = export.endsWithSpareParagraph() && !endsWithEmptyParagraph
+                ? blocks.subList(0, blocks.size() - 1) : blocks;
+        return new Matching(deleted.remaining(column.blocks, wanted), wanted);
     }
 
-    private Matching(List<LocatedBlock> column, List<LocatedBlock> export, int equalAfter) {
+    private Matching(List<LocatedBlock> column, List<LocatedBlock> export) {
         this.export = export;
         List<String> oldTexts = column.stream().map(LocatedBlock::text).toList();
         List<String> newTexts = export.stream().map(LocatedBlock::text).toList();
-        List<String> oldKeys = column.stream().map(block -> key(block, oldTexts)).toList();
-        List<String> newKeys = export.stream().map(block -> key(block, newTexts)).toList();
+        List<String> oldKeys = placed(column, oldTexts);
+        List<String> newKeys = placed(export, newTexts);
         int[] matching = Diff.unmatched(column.size());
         Diff.matchEnds(oldKeys, newKeys, matching);
         Diff.matchEqual(oldTexts, newTexts, matching);
         Diff.matchEnds(oldKeys, newKeys, matching);
         Diff.matchEnds(oldTexts, newTexts, matching);
-        moveDeletion(column, matching, equalAfter);
         Map<LocatedBlock, LocatedBlock> starts = new HashMap<>();
         for (int i = 0; i < matching.length; i++) {
             if (matching[i] != Diff.NONE) {
@@ -60,23 +60,6 @@ final class Matching {
             matchContent(column.subList(gap.from(), gap.to()), export.subList(gap.otherFrom(), gap.otherTo()), starts);
         }
         assign(export, starts);
-    }
-
-    /* Comparing finds the last of the places at which a deletion has the same result. */
-    private static void moveDeletion(List<LocatedBlock> column, int[] matching, int blocks) {
-        int from = 0;
-        while (from < matching.length && matching[from] != Diff.NONE) {
-            from++;
-        }
-        int to = from;
-        while (to < matching.length && matching[to] == Diff.NONE) {
-            to++;
-        }
-        for (int i = 0; i < blocks && from > 0 && from < to
-                && column.get(from - 1).text().equals(column.get(to - 1).text()); i++) {
-            matching[--to] = matching[--from];
-            matching[from] = Diff.NONE;
-        }
     }
 
     /** Returns null for a new block. */
@@ -94,8 +77,8 @@ final class Matching {
         return block.equals(lastUsers.get(source));
     }
 
-    private static String key(LocatedBlock block, List<String> texts) {
-        return place(block) + texts.get(block.index);
+    private static List<String> placed(List<LocatedBlock> blocks, List<String> texts) {
+        return IntStream.range(0, blocks.size()).mapToObj(i -> place(blocks.get(i)) + texts.get(i)).toList();
     }
 
     private static String place(LocatedBlock block) {

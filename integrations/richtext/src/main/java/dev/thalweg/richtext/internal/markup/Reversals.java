@@ -80,7 +80,7 @@ final class Reversals {
         }
         for (int i = bursts.size() - 1; i >= Math.max(0, bursts.size() - MAX_UNDONE_BURSTS); i--) {
             Burst burst = bursts.get(i);
-            if (burst.hadMarkup() && burst.user().equals(user) && isInBlock(burst.export())) {
+            if (burst.hadMarkup() && burst.isBy(user) && isInBlock(burst.export())) {
                 List<Reversal> reversal = new ArrayList<>();
                 addReversal(i, reversal);
                 Splice back = reversal.getFirst().export;

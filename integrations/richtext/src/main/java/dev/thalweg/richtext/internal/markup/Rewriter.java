@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tags the {@link TemplateSyntax} of the whole column
  */
-record Rewriter(ColumnFormat format, Pattern tags) {
+record Rewriter(ColumnFormat format, Pattern tags, DeletedBlocks deleted) {
     record Result(ParsedHtml column, ParsedHtml export, @Nullable BrokenTag brokenTag) {}
 
     /** For a column that has the content already. */
@@ -38,24 +38,16 @@ record Rewriter(ColumnFormat format, Pattern tags) {
             return null;
         }
         ParsedHtml export = new ParsedHtml(after, format);
-        Matching matching = Matching.of(column, export);
+        Matching matching = Matching.of(column, export, deleted);
         ParsedHtml moved = ColumnLimits.canMove(column.source.html, after) ? Moves.apply(column, matching, null) : null;
         Result result = moved == null ? null : write(moved, before, after);
         return result != null && result.brokenTag == null ? result : write(column, before, export, matching);
     }
 
-    /** For the deletion of blocks that some of the next ones repeat. */
-    @Nullable
-    Result deletion(ParsedHtml column, String before, String after, int equalAfter) {
-        ParsedHtml export = new ParsedHtml(after, format);
-        return Safety.isAmbiguous(column.source.document) ? null
-                : write(column, before, export, Matching.of(column, export, equalAfter));
-    }
-
     /* A matching is stored in the units of its export, so each version of the column needs an export of its own. */
     private @Nullable Result write(ParsedHtml column, String before, String after) {
         ParsedHtml export = new ParsedHtml(after, format);
-        return write(column, before, export, Matching.of(column, export));
+        return write(column, before, export, Matching.of(column, export, deleted));
     }
 
     private @Nullable Result write(ParsedHtml column, String before, ParsedHtml export, Matching matching) {

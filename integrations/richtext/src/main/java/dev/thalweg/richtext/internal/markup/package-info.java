@@ -64,7 +64,7 @@
  * <p>Clients write the text, so they could write any attribute, including a handler or a class that covers the page. Editors
  * also drop what their schema lacks, and each would need an extension. Markup that stays in the column needs no new format,
  * and other code can change it. The price is that an edit must be found by comparison, which tells equal blocks apart only
- * if it has the position of a deletion.
+ * if it has the {@code DeletedBlocks}.
  */
 @NullMarked
 package dev.thalweg.richtext.internal.markup;

@@ -9,6 +9,7 @@ import dev.thalweg.richtext.internal.markup.Boundaries;
 import dev.thalweg.richtext.internal.markup.BrokenTag;
 import dev.thalweg.richtext.internal.markup.ColumnFormat;
 import dev.thalweg.richtext.internal.markup.ColumnLimits;
+import dev.thalweg.richtext.internal.markup.DeletedBlocks;
 import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.JsoupVersion;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
@@ -43,8 +44,9 @@ public final class HtmlText implements TextFormat {
             boolean standard = value.equals(before);
             KeptMarkup.Revised revised = markup.restore(value, before, after, boundaries, history,
                     edit.restores() ? null : edit.user());
-            if (revised == null && !standard && edit.equalAfter() > 0) {
-                revised = markup.delete(value, before, after, history, edit.equalAfter());
+            DeletedBlocks deleted = DeletedBlocks.of(edit.removal().earlier(), edit.removal().removed());
+            if (revised == null && !standard && !deleted.isEmpty()) {
+                revised = markup.delete(value, before, after, history, deleted);
             }
             // An empty last paragraph may be one that the editor has added by itself.
             if (revised == null && (!standard || after.endsWith(EMPTY_END) && !before.endsWith(EMPTY_END))) {

@@ -67,7 +67,7 @@ final class TextColumns {
     private final Map<Table.Text, Map<String, Pair>> pairs = new ConcurrentHashMap<>();
     private final Set<String> oversized = ConcurrentHashMap.newKeySet();
     /* For the edit that is being written, see TextFormat.Edit. */
-    private final Map<String, Integer> equalAfter = new ConcurrentHashMap<>();
+    private final Map<String, Removal> removals = new ConcurrentHashMap<>();
     /* For the same edit: the deletions that it takes back, and the writers after it if it removes hidden markup. */
     private final Map<String, Set<Integer>> undone = new ConcurrentHashMap<>();
     private final Map<String, TextFormat.Writer> removing = new ConcurrentHashMap<>();
@@ -125,13 +125,13 @@ final class TextColumns {
     /** Notes what the exports of the next edit do not always tell: where it has deleted something, and what it undoes. */
     void editing(Replica.Batch batch, List<Change> changes) {
         Container container = batch.replica().container();
-        equalAfter.clear();
+        removals.clear();
         undone.clear();
         removing.clear();
         changes.stream().filter(change -> change.position() >= 0 && change.path().isEmpty())
                 .collect(Collectors.groupingBy(Change::part)).forEach((part, ofPart) -> {
                     if (container.initialObjects().get(part) instanceof SharedString string) {
-                        equalAfter.put(part, RepeatedBlocks.afterDeletion(string, ofPart));
+                        removals.put(part, Removal.of(string, ofPart));
                         undone.put(part, MarkupRemovals.undone(batch, container.path(string)));
                     }
                 });
@@ -194,7 +194,7 @@ final class TextColumns {
             throw losesMarkup(text);
         }
         TextFormat.Written written = writer.write(value,
-                new TextFormat.Edit(before, after, user, restores, equalAfter.getOrDefault(text.name(), 0)));
+                new TextFormat.Edit(before, after, user, restores, removals.getOrDefault(text.name(), Removal.NONE)));
         if (written == null && text.simplifies()) {
             return after;
         } else if (written == null) {

@@ -63,10 +63,9 @@ public sealed interface TextFormat permits PlainText, HtmlText {
     /**
      * A user's edit between two exports.
      *
-     * @param restores   whether it restores a version
-     * @param equalAfter if it deletes blocks, how many of the next ones repeat these
+     * @param restores whether it restores a version
      */
-    record Edit(String before, String after, String user, boolean restores, int equalAfter) {}
+    record Edit(String before, String after, String user, boolean restores, Removal removal) {}
 
     /**
      * A new value, and the writer for the edit after it.

@@ -111,6 +111,45 @@ class RemovedMarkupTest {
         }
     }
 
+    /** The burst also types a letter, before or after that deletion. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | 4  | 15 | <p class=b>Go</p><p class=c>Go</p><p>Goxt it</p>
+            1 | 5  | 7  | <p class=b>Gox</p><p class=c>Go</p><p>Got it</p>
+            0 | 4  | 5  | <p class=b>xGo</p><p class=c>Go</p><p>Got it</p>
+            3 | 7  | 11 | <p class=a>Go</p><p class=c>Gox</p><p>Got it</p>
+            4 | 8  | 2  | <p class=a>Gxo</p><p class=c>Go</p><p>Got it</p>
+            8 | 12 | 7  | <p class=a>Go</p><p class=b>Gox</p><p>Got it</p>
+            0 | 8  | 11 | <p class=c>Gox</p><p>Got it</p>""")
+    void thatAlsoHoldsForABurstWithOtherChanges(int from, int to, int typed, String expected) {
+        for (boolean typesFirst : List.of(true, false)) {
+            try (var ada = create("<p class=a>Go</p><p class=b>Go</p><p class=c>Go</p><p>Got it</p>")) {
+                boolean typesBefore = typed <= from;
+                save(ada, page -> {
+                    if (typesFirst) {
+                        page.body().insertText(typed, "x");
+                        page.body().removeText(typesBefore ? from + 1 : from, typesBefore ? to + 1 : to);
+                    } else {
+                        page.body().removeText(from, to);
+                        page.body().insertText(typesBefore ? typed : typed - (to - from), "x");
+                    }
+                });
+                assertThat(column(lastKey)).isEqualTo(expected);
+            }
+        }
+    }
+
+    @Test
+    void aBurstCanDeleteSeveralBlocksBesideEqualOnesAndEmptyOnes() {
+        try (var ada = create("<p class=a>Go</p><p class=b>Go</p><p class=c><br></p><p class=d><br></p><p>End</p>")) {
+            save(ada, page -> {
+                page.body().removeText(8, 10);
+                page.body().removeText(0, 4);
+            });
+            assertThat(column(lastKey)).isEqualTo("<p class=b>Go</p><p class=d><br></p><p>End</p>");
+        }
+    }
+
     @Test
     void aRestoreBringsItBackAfterARestartUnlessOtherCodeHasChangedTheColumn() {
         long kept = lastKey + 1;
