@@ -32,7 +32,7 @@ public final class JsonDepth {
                     return true;
                 }
             }
-        } else if (value instanceof JsonObject object) {
+        } else if (value instanceof JsonObject object && (object.depthBound == 0 || object.depthBound > levels)) {
             if (levels == 0) {
                 return true;
             }

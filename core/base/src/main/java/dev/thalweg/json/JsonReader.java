@@ -36,6 +36,8 @@ public final class JsonReader {
     private final int maxDepth;
     private int offset;
     private int depth;
+    /* The greatest depth so far. */
+    private int deepest;
     /* Whether no member or element of the innermost open object or array has been read yet. */
     private boolean first;
     /* The elements of all arrays that value() is reading, those of the innermost last. */
@@ -195,7 +197,12 @@ public final class JsonReader {
     private JsonValue value(JsonValue similar) throws ProtocolException {
         switch (peek()) {
             case '{' -> {
-                return object(similar instanceof JsonObject object ? object : JsonObject.EMPTY);
+                JsonObject read = object(similar instanceof JsonObject object ? object : JsonObject.EMPTY);
+                // This spares a received operation the check of its depth. The empty object is shared.
+                if (read.size() > 0) {
+                    read.depthBound = deepest;
+                }
+                return read;
             }
             case '[' -> {
                 return array();
@@ -310,6 +317,7 @@ public final class JsonReader {
             throw new ProtocolException(
                     "JSON nested " + depth + " deep at offset " + offset + ", the limit is " + maxDepth);
         }
+        deepest = Math.max(deepest, depth);
         offset++;
         first = true;
     }

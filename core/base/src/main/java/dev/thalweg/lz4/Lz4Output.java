@@ -1,7 +1,6 @@
 package dev.thalweg.lz4;
 
 import dev.thalweg.json.ProtocolException;
-import java.util.Arrays;
 
 /** The output buffer of a decompression, with a size limit. */
 class Lz4Output {
@@ -53,7 +52,7 @@ class Lz4Output {
 
     /** Returns the content. Nothing may be appended afterwards. */
     byte[] bytes() {
-        return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
+        return size == bytes.length ? bytes : resized(size);
     }
 
     /** Returns the checksum of the content. */
@@ -112,7 +111,14 @@ class Lz4Output {
         require(more);
         if (size + more > bytes.length) {
             int doubled = bytes.length > limit / 2 ? limit : 2 * bytes.length;
-            bytes = Arrays.copyOf(bytes, Math.max(doubled, size + more));
+            bytes = resized(Math.max(doubled, size + more));
         }
+    }
+
+    /* In JavaScript, Arrays.copyOf copies each byte by itself. */
+    private byte[] resized(int length) {
+        byte[] copy = new byte[length];
+        System.arraycopy(bytes, 0, copy, 0, size);
+        return copy;
     }
 }

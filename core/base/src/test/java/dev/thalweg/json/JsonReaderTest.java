@@ -36,6 +36,17 @@ class JsonReaderTest {
         }).isInstanceOf(ProtocolException.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"a\":[[{}]]}", "{\"a\":1,\"b\":{\"c\":[[]]},\"d\":{}}", "[{\"a\":1},[{\"a\":[]}]]"})
+    void theDepthOfAParsedValueIsExact(String fourDeep) throws Exception {
+        JsonValue value = JsonValue.parse(fourDeep);
+        assertThat(JsonDepth.exceeds(value, 3)).isTrue();
+        assertThat(JsonDepth.exceeds(value, 4)).isFalse();
+        assertThat(JsonDepth.exceeds(JsonArray.of(value), 4)).isTrue();
+        JsonValue besideDeeper = ((JsonArray) JsonValue.parse("[[[[[[[]]]]]]," + fourDeep + "]")).get(1);
+        assertThat(JsonDepth.exceeds(besideDeeper, 4)).isFalse();
+    }
+
     @Test
     void readsEveryKindOfValue() throws Exception {
         assertThat(JsonValue.parse(" { \"a\" : [ 1 , -2.5e1 , \"x\" , true , false , null , { } , [ ] ] }\r\n\t"))

@@ -100,7 +100,8 @@ final class Submissions implements BatchOrder {
             throw new EditTooLarge("the operation needs a message of " + OutboundMessage.bytes(envelope)
                     + " bytes, but the limit is " + limit);
         }
-        int total = outbox.inBatch() ? outbox.bytes() + bytesInBatch(envelope) : 0;
+        // The exact size takes a pass over the text.
+        int total = outbox.inBatch() && outbox.bytes() + most > limit ? outbox.bytes() + bytesInBatch(envelope) : 0;
         if (total > limit) {
             throw new EditTooLarge(
                     "the batch needs " + total + " bytes with this operation, but the limit is " + limit);

@@ -47,9 +47,26 @@ final class RuntimeParts {
                     node.addChildToBack(value);
                 } else if (node.getString().equals("$rt_newClassMetadata")) {
                     unread(node, read);
+                } else if (node.getString().equals("$rt_arraycls")) {
+                    simplifyArrays(node);
                 }
             } else if ((Trees.parent(node).isScript() || Trees.parent(node).isBlock()) && forDebuggers(node)) {
                 node.detach();
+            }
+        });
+    }
+
+    /*
+     * All array classes share one constructor, whose call of Object's is slow and sets only a field that the prototype has.
+     * All arrays have the method slice, for whose lack their clone has a loop.
+     */
+    private static void simplifyArrays(Node factory) {
+        Trees.walk(factory, node -> {
+            if (node.isFunction() && Trees.isName(Trees.first(node), "JavaArray")) {
+                Trees.children(Trees.last(node)).stream().filter(statement -> Trees.count(statement, "$rt_objcls") > 0)
+                        .forEach(Node::detach);
+            } else if (node.isIf() && Trees.first(node).isIn()) {
+                node.replaceWith(Trees.children(node).get(1).detach());
             }
         });
     }

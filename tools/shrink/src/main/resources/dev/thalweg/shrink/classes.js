@@ -44,7 +44,11 @@ function $$index(text, ...strings) {
   return strings.findIndex(string => $rt_s(string).$nativeString === text.$nativeString);
 }
 // Concatenates the texts of several values. A number has its JavaScript text, which is equal to Java's for int and
-// long.
+// long. Unlike `join`, the operator copies nothing for a text that is never read, such as that for a possible error.
 function $$text(...parts) {
-  return $rt_str(parts.map(part => part === null ? "null" : part instanceof jl_String ? part.$nativeString : part).join(""));
+  let text = "";
+  for (let part of parts) {
+    text += part instanceof jl_String ? part.$nativeString : part;
+  }
+  return $rt_str(text);
 }
