@@ -193,7 +193,7 @@ public final class JsonReader {
         return value(JsonNull.NULL);
     }
 
-    /* The similar value has been read before, and objects in it are likely to have the same names. */
+    /* The similar value has been read before, and is likely to have the same names and strings, which are then shared. */
     private JsonValue value(JsonValue similar) throws ProtocolException {
         switch (peek()) {
             case '{' -> {
@@ -205,10 +205,12 @@ public final class JsonReader {
                 return read;
             }
             case '[' -> {
-                return array();
+                return array(similar instanceof JsonArray array ? array : JsonArray.EMPTY);
             }
             case '"' -> {
-                return new JsonString(string());
+                String likely = similar instanceof JsonString string ? string.value() : "";
+                String read = string(likely);
+                return similar instanceof JsonString && read.equals(likely) ? similar : new JsonString(read);
             }
             case 't', 'f' -> {
                 return JsonValue.of(bool());
@@ -290,12 +292,14 @@ public final class JsonReader {
         return builder.build();
     }
 
-    private JsonArray array() throws ProtocolException {
+    private JsonArray array(JsonArray similar) throws ProtocolException {
         beginArray();
         int from = elementCount;
         JsonValue lastObject = JsonNull.NULL;
         while (nextElement()) {
-            JsonValue element = value(lastObject);
+            int index = elementCount - from;
+            JsonValue element = value(
+                    lastObject == JsonNull.NULL && index < similar.size() ? similar.get(index) : lastObject);
             if (element instanceof JsonObject) {
                 lastObject = element;
             }

@@ -48,6 +48,15 @@ class JsonReaderTest {
     }
 
     @Test
+    void similarElementsShareOnlyWhatIsEqual() throws Exception {
+        String text = "[{\"op\":\"set\",\"path\":[\"ab\",{\"to\":\"\\\\n\"}]},{\"op\":\"set\",\"path\":[\"a\",{\"to\":\"\\n\"},\"\"]},"
+                + "{\"op\":\"sets\",\"path\":[[\"a\"],{\"too\":\"\\n\"}]},{\"op\":\"\",\"path\":[]}]";
+        JsonArray read = (JsonArray) JsonValue.parse(text);
+        assertThat(read.toJson()).isEqualTo(text);
+        assertThat(((JsonObject) read.get(1)).get("op")).isSameAs(((JsonObject) read.get(0)).get("op"));
+    }
+
+    @Test
     void readsEveryKindOfValue() throws Exception {
         assertThat(JsonValue.parse(" { \"a\" : [ 1 , -2.5e1 , \"x\" , true , false , null , { } , [ ] ] }\r\n\t"))
                 .isEqualTo(JsonObject.of("a",

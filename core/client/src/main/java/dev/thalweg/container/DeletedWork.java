@@ -249,7 +249,7 @@ final class DeletedWork {
     private Set<Channel> targets(Channel channel) {
         boolean sequenced = channel.pendingCount() == 0 && channel.changedAt() >= 0;
         if (sequenced && channel.changedAt() < channel.withoutHandlesAt) {
-            return Set.of();
+            return targets(List.of());
         }
         SharedObject<?, ?> object = channel.isDeferred() && !EncodedHandles.mayBeIn(channel.unread()) ? null
                 : channel.object();

@@ -126,6 +126,11 @@ final class DotMap extends DotStore {
                 return List.of(key);
             }
         }
+        if (few != null && other == null && few.size() == 1) {
+            // A delta that removes one.
+            String owner = owners().get(few.get(0));
+            return owner == null ? List.of() : List.of(owner);
+        }
         Set<String> keys = new LinkedHashSet<>();
         differences.owners(owners(), other == null ? PersistentMap.empty() : other.owners(), theirs, keys);
         if (other != null) {

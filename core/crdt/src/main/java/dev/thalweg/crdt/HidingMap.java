@@ -44,7 +44,8 @@ public final class HidingMap<V extends Lattice<V>> extends Causal<HidingMap<V>> 
 
     /** Returns whether a key exists. */
     public boolean has(String key) {
-        return !dots(key).isEmpty();
+        HiddenStore<V> entry = entry(key);
+        return entry != null && entry.alive();
     }
 
     /** Returns the value of a key, whether or not the key exists, or null if it has none. */

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** The state machine of an observed-remove map. */
 final class OrMapKernel
         implements LatticeKernel<OrMapOperation, OrMapEvent>, EarlierView.Source, RetainingKernel, RemovingKernel {
+    private static final KeyState ABSENT = new KeyState(false, false, null);
+
     /*
      * The visible state consists of the sequenced state and all pending operations except removals. A removed key
      * remains visible until the removal is sequenced, because a concurrent addition can still preserve it.
@@ -170,14 +172,20 @@ final class OrMapKernel
             return refused ? List.of()
                     : change(operation.delta(), false, () -> state.take(operation.delta()));
         }
-        return change(operation.delta(), true, () -> {
+        Runnable settle = () -> {
             pending.remove(operation);
             if (refused) {
                 state.refuse(operation.delta());
             } else {
                 state.acknowledge(operation.delta());
             }
-        });
+        };
+        if (refused || operation instanceof OrMapOperation.Remove) {
+            return change(operation.delta(), true, settle);
+        }
+        // It is visible already.
+        settle.run();
+        return List.of();
     }
 
     @Override
@@ -318,7 +326,7 @@ final class OrMapKernel
 
     private KeyState keyState(String key) {
         HidingMap<OrMapValue> seen = state.seen();
-        return new KeyState(seen.has(key), removing(key), seen.value(key));
+        return seen.has(key) ? new KeyState(true, removing(key), seen.value(key)) : ABSENT;
     }
 
     private void addEvents(String key, KeyState before, KeyState after, boolean local, List<OrMapEvent> events) {
