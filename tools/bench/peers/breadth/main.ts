@@ -2,7 +2,8 @@
 // size, and the milliseconds at that size and at ten times that size. tools/bench/breadth.md has the method.
 
 import assert from "node:assert/strict";
-import type { Feature } from "./feature.js";
+import type { Feature, Subject } from "./feature.js";
+import { FORMS } from "./forms.js";
 import { LOCAL_FIRST } from "./local-first.js";
 import { REVIEWS } from "./reviews.js";
 import { STRUCTURES } from "./structures.js";
@@ -14,6 +15,12 @@ function cpuMillis(): number {
     const { user, system } = process.cpuUsage();
     return (user + system) / 1000;
 }
+
+/*
+ * The subject of the latest run. When the last object of a shape is collected, V8 discards the code that it has optimized
+ * for it. A step of a few milliseconds would then pay for the compiler, and only at the larger size.
+ */
+const latest: Subject[] = [];
 
 /** Runs the steps once, and returns the time of each. Adds the contents after each step to a list, if there is one. */
 async function run({ products, steps }: Feature, product: string, size: number, contents?: unknown[]): Promise<number[]> {
@@ -27,6 +34,7 @@ async function run({ products, steps }: Feature, product: string, size: number, 
         contents?.push(subject.read?.());
     }
     await subject.close?.();
+    latest[0] = subject;
     return times;
 }
 
@@ -53,7 +61,7 @@ async function measure(feature: Feature, products: readonly string[]): Promise<v
     }
 }
 
-for (const feature of [...STRUCTURES, ...REVIEWS, ...LOCAL_FIRST]) {
+for (const feature of [...STRUCTURES, ...REVIEWS, ...LOCAL_FIRST, ...FORMS]) {
     const last = (api: string) => feature.steps.findLastIndex(({ name }) => name && wanted.test(`${api}: ${feature.name}: ${name}`));
     // The rows of Java have the same peers.
     const steps = feature.steps.slice(0, Math.max(last("npm"), last("Java")) + 1);

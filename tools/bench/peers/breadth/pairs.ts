@@ -50,6 +50,14 @@ export async function inThalweg<S extends ContainerSchema, C extends Content>(sc
             ada.edit(() => void change(mine));
             return received();
         },
+        /** Ends when Ada has received the edit. */
+        async editAsBob(change: (content: C) => unknown) {
+            bob.edit(() => void change(theirs));
+            await bob.synced();
+            while (ada.sequenceNumber < bob.sequenceNumber) {
+                await sleep(2);
+            }
+        },
         undo() {
             if (!ada.undo()) {
                 throw new Error("nothing was undone");

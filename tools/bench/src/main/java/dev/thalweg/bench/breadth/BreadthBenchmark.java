@@ -40,8 +40,8 @@ public final class BreadthBenchmark implements Callable<Integer> {
         try (Services services = new Services()) {
             measureInNode(services);
             for (Feature<?> feature : Stream
-                    .of(Structures.all(), RichTextFeatures.all(), StoredDocuments.all(), Replication.all(),
-                            Routes.all())
+                    .of(Structures.all(), RichTextFeatures.all(), Markup.all(), StoredDocuments.all(),
+                            Replication.all(), Routes.all())
                     .flatMap(List::stream).toList()) {
                 feature.measure(wanted, rounds, services).forEach(this::add);
             }
