@@ -156,8 +156,10 @@ class LogoutIT {
     @Test
     void aLogoutWhileTheFirstTokenIsPreparedLeavesNone() throws Exception {
         Session ada = new Session();
-        // The first query of an instance can exceed its time limit.
-        await().atMost(WAIT).until(() -> new Session().askForToken().join().statusCode() == 200);
+        // The first query or logout of an instance can take longer than a token may wait for its row.
+        Session warmUp = new Session();
+        await().atMost(WAIT).until(() -> warmUp.askForToken().join().statusCode() == 200);
+        warmUp.logOut().join();
         try (Connection holder = postgres.getPostgresDatabase().getConnection();
                 Statement sql = holder.createStatement()) {
             holder.setAutoCommit(false);

@@ -148,7 +148,7 @@ class ComparisonTest {
 
     @Test
     void aTextThatAnEditWouldDamageIsFound() {
-        String id = newArticle("<p>Quiet</p><iframe src=\"https://example.org\"></iframe>");
+        String id = newArticle("<noscript><p title='</noscript><script>'></p></noscript><p>Quiet</p>");
         assertThat(compare(id)).isInstanceOfSatisfying(Refresher.Current.class,
                 current -> assertThat(current.uneditable()).containsExactly("body"));
     }
