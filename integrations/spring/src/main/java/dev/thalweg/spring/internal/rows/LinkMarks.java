@@ -16,6 +16,7 @@ import dev.thalweg.schema.internal.Declarations;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LinkMarks {
     static final String PART = LinkedParts.MARKS;
+    static final String HTML = "html";
 
     private static final String UNLINKED = "unlinked";
     private static final String PLAIN = "text";
+    /* Stands for HTML in a column that has markup which its text lacks. */
+    private static final String WITH_MARKUP = "html with markup";
 
     private final String tree;
     private final Table table;
@@ -68,8 +72,13 @@ final class LinkMarks {
         return PLAIN.equals(format(state, text));
     }
 
+    /** Returns whether the latest refresh before a state has found markup in a column that its text lacks. */
+    static boolean hadHiddenMarkup(Container state, String text) {
+        return WITH_MARKUP.equals(stored(state).get(text));
+    }
+
     static String nameOf(TextFormat format) {
-        return format instanceof HtmlText ? "html" : PLAIN;
+        return format instanceof HtmlText ? HTML : PLAIN;
     }
 
     /** Returns the paths of the fields that a state has only kept for another release, without the indexes of rows. */
@@ -81,7 +90,14 @@ final class LinkMarks {
         return key.startsWith("/");
     }
 
+    /* Hidden markup is no reason for a refresh. */
     private static Map<String, String> read(Container state) {
+        Map<String, String> marks = stored(state);
+        marks.replaceAll((key, mark) -> mark.equals(WITH_MARKUP) ? HTML : mark);
+        return marks;
+    }
+
+    private static Map<String, String> stored(Container state) {
         Map<String, String> marks = new TreeMap<>();
         if (state.initialObjects().get(PART) instanceof SharedMap map) {
             map.forEach((key, value) -> marks.put(key, value instanceof JsonString mark ? mark.value() : UNLINKED));
@@ -98,16 +114,18 @@ final class LinkMarks {
     /**
      * Marks what this release links. Call it at the end of a refresh.
      *
-     * @param alone whether no other release runs
+     * @param alone      whether no other release runs
+     * @param withMarkup the texts whose columns have hidden markup
      */
-    void update(Container container, boolean alone) {
+    void update(Container container, boolean alone, Set<String> withMarkup) {
         if (!container.canEdit(PART)) {
             // The service has not let the refresh add the part, as when the quota is used up.
             return;
         }
         SharedMap map = container.object(PART, SharedMap.TYPE);
-        Map<String, String> marks = read(container);
+        Map<String, String> marks = stored(container);
         Map<String, String> wanted = wanted(container, alone);
+        withMarkup.forEach(text -> wanted.replace(text, HTML, WITH_MARKUP));
         marks.keySet().stream().filter(key -> !wanted.containsKey(key)).forEach(map::delete);
         wanted.forEach((key, mark) -> {
             if (!mark.equals(marks.get(key))) {

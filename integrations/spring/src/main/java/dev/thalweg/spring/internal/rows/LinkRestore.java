@@ -93,7 +93,8 @@ final class LinkRestore implements LinkedParts {
         // Nothing records which markup other code or an earlier release has removed.
         boolean isRecorded = onlyByUsers && LinkMarks.exist(earlier);
         return form.texts().forgotten(text, export, stored.text(text)).hasAfter(earlier.sequenceNumber())
-                || (!isRecorded && HtmlText.hidesMarkup(stored.text(text), export));
+                || (!isRecorded && (LinkMarks.hadHiddenMarkup(earlier, text.name())
+                        || HtmlText.hidesMarkup(stored.text(text), export)));
     }
 
     /* The text of another release may be linked there, or may have been removed because it is secret. */

@@ -82,17 +82,29 @@ final class LinkedTexts {
     }
 
     /**
-     * Makes a document show the texts of stored rows, and replaces them there by their exports.
+     * The names of some texts after an {@link #update}.
      *
-     * @return the names of those that an edit would damage
+     * @param uneditable those that an edit would damage
+     * @param withMarkup the others whose columns have markup that they lack
      */
-    Set<String> update(Container container, Row stored, TextColumns known) {
+    record Updated(Set<String> uneditable, Set<String> withMarkup) {}
+
+    /** Makes a document show the texts of stored rows, and replaces them there by their exports. */
+    Updated update(Container container, Row stored, TextColumns known) {
         Row values = new Row(table);
         table.texts.forEach((text, column) -> {
             values.set(column, stored.text(text));
-            stored.set(column, known.update(text, container.object(text.name(), SharedString.TYPE), stored.text(text)));
+            SharedString string = container.object(text.name(), SharedString.TYPE);
+            if (text.format() instanceof PlainText plain) {
+                plain.leaveHtml(string, stored.text(text), LinkMarks.format(container, text.name()));
+            }
+            stored.set(column, known.update(text, string, stored.text(text)));
         });
-        return known.uneditable(stored, values);
+        Set<String> uneditable = known.uneditable(stored, values);
+        return new Updated(uneditable, table.texts.keySet().stream()
+                .filter(text -> text.format() instanceof HtmlText && !uneditable.contains(text.name())
+                        && HtmlText.hidesMarkup(values.text(text), stored.text(text)))
+                .map(Table.Text::name).collect(Collectors.toSet()));
     }
 
     /** Returns the scopes of a token without the right to change some texts. Their editors are then read-only. */

@@ -29,9 +29,6 @@ public final class PlainText implements TextFormat {
 
     @Override
     public void set(SharedString text, String value) {
-        if (wasLinkedAsHtml(text, value)) {
-            removeMarkers(text);
-        }
         String wanted = normalize(value);
         int[] matches = TextMatch.of(export(text), wanted);
         int[] positions = positions(text);
@@ -54,10 +51,22 @@ public final class PlainText implements TextFormat {
         text.groupOperation(edits);
     }
 
-    /* A document does not record its formats. A rich text editor on a plain column leaves blocks, too, but no tags. */
-    private boolean wasLinkedAsHtml(SharedString text, String value) {
+    /**
+     * Removes the blocks of a text that was linked as HTML.
+     *
+     * @param former the format in its {@link LinkMarks}, or null if these do not tell
+     */
+    void leaveHtml(SharedString text, String value, @Nullable String former) {
+        if (former == null ? guessHtml(text, value) : former.equals(LinkMarks.HTML)) {
+            removeMarkers(text);
+        }
+    }
+
+    /* A rich text editor on a plain column leaves blocks, too, but no tags. */
+    private boolean guessHtml(SharedString text, String value) {
         return text.getSegments(0, text.getLength()).stream()
                 .anyMatch(segment -> segment instanceof Segment.Marker && segment.properties().has("$block"))
+                && !standsFor(export(text), value)
                 && (BLOCK_TAG.matcher(value).find() && !BLOCK_TAG.matcher(export(text)).find()
                         || HtmlText.isAvailable() && new HtmlText().standsFor(new HtmlText().export(text), value));
     }

@@ -286,8 +286,9 @@ final class Refresher {
         try (ThalwegClient client = client(document)) {
             waitFor(client.open(document.documentId(), tree.documents, created -> {
                 tree.initialize(created, record);
-                result.set(new Current(rows, tree.texts.update(created, rows, known)));
-                tree.marks.update(created, true);
+                LinkedTexts.Updated texts = tree.texts.update(created, rows, known);
+                tree.marks.update(created, true, texts.withMarkup());
+                result.set(new Current(rows, texts.uneditable()));
             })).close();
         }
         return Objects.requireNonNull(result.get());
@@ -314,8 +315,9 @@ final class Refresher {
                 }
                 DerivedValues.update(tree, container, rows, form.normalized());
                 changes.addAll(tree.update(container, rows));
-                uneditable.addAll(tree.texts.update(container, rows, form.texts()));
-                tree.marks.update(container, isAlone);
+                LinkedTexts.Updated texts = tree.texts.update(container, rows, form.texts());
+                uneditable.addAll(texts.uneditable());
+                tree.marks.update(container, isAlone, texts.withMarkup());
                 removed.removeAll(unlinked.describe(container));
                 warnOfUnlinked(document, container);
             });

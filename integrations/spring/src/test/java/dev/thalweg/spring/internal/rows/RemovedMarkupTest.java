@@ -183,6 +183,17 @@ class RemovedMarkupTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"<p class=lead>Pump</p>, true", "<p>Pump</p>, false"})
+    void thatAlsoHoldsIfOtherCodeHasLeftNoHiddenMarkup(String body, boolean isNamed) {
+        try (var ada = create(body)) {
+            int point = ada.sequenceNumber();
+            job(ada, "<p>Valve</p>");
+            assertThat(result(user.restoreRequest(ada.id(), point).preview()).omitted())
+                    .isEqualTo(isNamed ? List.of(INEXACT) : List.of());
+        }
+    }
+
     @Test
     void anUndoAfterOtherCodeIsReturnedOnlyIfItWouldLoseMarkup() {
         try (var ada = create(PAGE + "<p>Quiet seal</p>")) {

@@ -38,6 +38,7 @@ class TextFormatTest {
     @ValueSource(strings = {"<p>One</p><p>Two<br>lines</p>\n<hr>", "One\n\nTwo", "<b>One</b><br>Two"})
     void aTextThatWasLinkedAsHtmlHasOnlyTheCharactersOfItsColumn(String value) {
         html.set(text, value);
+        new PlainText().leaveHtml(text, value, null);
         new PlainText().set(text, value);
         assertThat(text.getText()).isEqualTo(value);
         assertThat(text.getLength()).isEqualTo(value.length());
@@ -46,6 +47,7 @@ class TextFormatTest {
     @Test
     void aPlainTextKeepsTheBlocksOfARichTextEditor() {
         html.set(text, "<h1>Pump</h1><p>Quiet</p>");
+        new PlainText().leaveHtml(text, "Pump\nQuiet and small\n", null);
         new PlainText().set(text, "Pump\nQuiet and small\n");
         assertThat(html.export(text)).isEqualToIgnoringNewLines("<h1>Pump</h1><p>Quiet and small</p>");
     }
