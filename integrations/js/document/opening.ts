@@ -65,9 +65,7 @@ function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Re
                 ?? backend.fetchToken({ ...request, linked: linked.has(request.documentId) ? linked.get(request.documentId) : "own" } as LinkedRequest);
         } };
         const client = new Client({ ...options, tokenProvider, store });
-        // The cache calls `open`, but only the link may create a document.
-        connections.set(key, connection = { client: Object.assign(client, { open: client.openExisting }), tokens, linked: new Map(),
-            backend: options.tokenProvider });
+        connections.set(key, connection = { client, tokens, linked: new Map(), backend: options.tokenProvider });
     }
     // With Turbo and htmx, a page can also change its language.
     connection.backend = options.tokenProvider;
@@ -88,8 +86,10 @@ async function open({ name, store, load }: DocumentRequest, responses: Responses
     tokens.set(name, token);
     linked.set(name, link.parts);
     try {
-        // The link cannot add a part to a locked document, nor one that only the page's release has.
-        return note(await documentRequest(client, name, schema, { typingInterval: TYPING_MILLIS }).opener.open((next) => replace(note(next)), wanted));
+        const options = { typingInterval: TYPING_MILLIS };
+        // Only the link may create a document. It cannot add a part to a locked one, nor one that only the page's release has.
+        const { opener } = documentRequest(client, name, schema, options, () => client.openExisting(name, schema, options));
+        return note(await opener.open((next) => replace(note(next)), wanted));
     } finally {
         tokens.delete(name);
     }

@@ -59,6 +59,10 @@ export const anyUsersOpening = (): object => ({ [Symbol.for("thalweg.anyUser")]:
 /** Sets whether `stores/work.ts` decides on the question before leaving for a container or a session. Otherwise its client does. */
 export const setTracked = (link: object, tracked: boolean): void => void Reflect.set(link, Symbol.for("thalweg.tracked"), tracked);
 
+/** Lets a function decide when and how often `synced()`, or the merge of a draft, does its work: JsPromises. */
+export const setAround = (container: object, method: "synced" | "merge", around: (call: () => Promise<void>) => Promise<void>): void =>
+    void Reflect.set(container, Symbol.for(`thalweg.${method}`), around);
+
 export const tenantOf = (container: object) => hookOf<string>(container, "thalweg.tenant");
 
 /** Returns the beginning of a container's keys in the local storage, or undefined if it has no store. */

@@ -44,8 +44,10 @@ function cacheOf<T>(caches: WeakMap<object, Cache<T>>, owner: object): Cache<T> 
 const containers = new WeakMap<object, Cache<Container>>();
 const texts = new WeakMap<object, Cache<OpenText>>();
 
+/** @param open by default, it also creates the document */
 export function documentRequest<S extends ContainerSchema>(
     client: Pick<ThalwegClient, "open">, id: string, schema: S, options: DocumentOptions<S>,
+    open = (): Promise<Container> => client.open(id, schema, options),
 ): Request<Container> {
     return { cache: cacheOf(containers, client), key: JSON.stringify([id, options.store]), opener: {
         async open(replace, wanted) {
@@ -62,7 +64,7 @@ export function documentRequest<S extends ContainerSchema>(
                 return document;
             };
             await stopSenders(client, id);
-            return follow(await client.open(id, schema, options));
+            return follow(await open());
         },
         mayTakeOver: checkAuthor,
         work: workOf,

@@ -366,6 +366,10 @@ public class JsContainer {
 
     @JSExport
     public JSPromise<Object> synced(JSObject options) {
+        return JsPromises.hooked(this, "thalweg.synced", () -> whenSynced(options));
+    }
+
+    private JSPromise<Object> whenSynced(JSObject options) {
         return JsPromises.<Boolean>start(options, outcome -> pending.<Boolean>untilClosed(
                 synced -> writes.whenSynced(options, unsent.listeners.rejections,
                         store == null ? synced : store.unlessBlobRefused(synced)))

@@ -66,6 +66,10 @@ public final class JsDraft extends JsContainer {
     }
 
     private JSPromise<Object> send(boolean ifUnchanged) {
+        return JsPromises.hooked(this, "thalweg.merge", () -> startMerge(ifUnchanged));
+    }
+
+    private JSPromise<Object> startMerge(boolean ifUnchanged) {
         return JsPromises.<Integer>start(Js.undefined(), outcome -> copy.merge(ifUnchanged, new Outcome<>() {
             @Override
             public void succeeded(Integer sequenceNumber) {

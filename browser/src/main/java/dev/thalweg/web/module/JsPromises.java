@@ -4,6 +4,8 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.teavm.jso.JSBody;
+import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 import org.teavm.jso.core.JSPromise;
 
@@ -14,7 +16,19 @@ import org.teavm.jso.core.JSPromise;
  * {@code signal} in {@code options} is aborted first, the promise rejects with its reason, and the operation continues.
  */
 final class JsPromises {
+    /** Starts an operation. */
+    @JSFunctor
+    public interface Call extends JSObject {
+        JSPromise<Object> start();
+    }
+
     private JsPromises() {}
+
+    /** Starts an operation, or leaves that to the function that {@code internal/hooks.ts} has set for a key. */
+    @JSBody(params = {"owner", "key", "call"}, script = """
+            var hook = owner[Symbol.for(key)];
+            return hook ? hook(call) : call();""")
+    public static native JSPromise<Object> hooked(Object owner, String key, Call call);
 
     /** Starts an operation that may fail. */
     static <T> JSPromise<Object> start(JSObject options, Consumer<Outcome<T>> call, Function<T, Object> convert) {
