@@ -8,7 +8,9 @@ import { SingleField } from "./node_modules/thalweg/forms/field/single.js";
 const sf = new SchemaFactory("orders");
 const tags = sf.optional(sf.array(sf.string));
 class Bank extends sf.object("Bank", { code: sf.number, name: sf.string }) {}
-class Payment extends sf.object("Payment", { amount: sf.number, count: sf.number, note: sf.string, kind: sf.optional(sf.string), tags, bank: sf.optional(Bank) }) {}
+class Payment extends sf.object("Payment", {
+    amount: sf.number, count: sf.number, note: sf.string, urgent: sf.boolean, kind: sf.optional(sf.string), tags, bank: sf.optional(Bank),
+}) {}
 class Address extends sf.object("Address", { city: sf.string, zip: sf.optional(sf.number), tags }) {}
 class Order extends sf.object("Order", { total: sf.optional(sf.number), payment: sf.optional(Payment), address: sf.optional(Address) }) {}
 const configuration = new TreeViewConfiguration({ schema: Order });
@@ -16,6 +18,7 @@ const schema = { initialObjects: { order: SharedTree } };
 
 export const INPUTS = ["total", "payment.amount", "payment.count", "payment.note", "payment.bank.code", "payment.bank.name", "address.city", "address.zip"];
 export const SELECT = "payment.kind";
+export const CHECKBOX = "payment.urgent";
 export const LISTS = ["payment.tags", "address.tags"];
 /** The values of all choices. */
 export const VALUES = Array.from({ length: 30 }, (_, index) => String(100 + index));
@@ -23,7 +26,7 @@ export const VALUES = Array.from({ length: 30 }, (_, index) => String(100 + inde
 const HTML = `<form>${INPUTS.map((name) => `<input name="${name}">`).join("")}
     <select name="${SELECT}">${["", ...VALUES].map((value) => `<option>${value}</option>`).join("")}</select>
     ${LISTS.flatMap((name) => VALUES.map((value) => `<input type="checkbox" name="${name}" value="${value}">`)).join("")}
-    </form><button></button>`;
+    <input type="checkbox" name="${CHECKBOX}"></form><button></button>`;
 
 /* The binding reads globals, and all pages are in one process. So they share the storage, whose keys name the user. */
 const { sessionStorage } = new JSDOM("", { url: "http://localhost" }).window;
@@ -43,7 +46,7 @@ export class FormUser {
         container.watchReturnedWork((work) => (this.work = work));
         this.#activate();
         const [form] = this.window.document.forms;
-        this.controls = new Map([...INPUTS, SELECT, ...LISTS].map((name) => [name, [...form.querySelectorAll(`[name="${name}"]`)]]));
+        this.controls = new Map([...INPUTS, SELECT, CHECKBOX, ...LISTS].map((name) => [name, [...form.querySelectorAll(`[name="${name}"]`)]]));
         if (this.components) {
             this.controls.forEach((controls, name) => this.#render(controls, new SingleField({ container, value, name, userOnly: false })));
         } else {
@@ -53,16 +56,18 @@ export class FormUser {
 
     #render(controls, field) {
         const [first] = controls;
-        const isList = first.type === "checkbox";
+        const isList = LISTS.includes(first.name);
+        const isChecked = (control, value) => (isList ? value?.includes(control.value) ?? false : value === true);
+        const valueOf = (control) => (isList ? this.shown(first.name) : control.type === "checkbox" ? control.checked : control.value);
         const show = () => {
             const { value, text } = field.store.get();
-            controls.forEach((control) => Object.assign(control, isList ? { checked: value?.includes(control.value) ?? false } : { value: text }));
+            controls.forEach((control) => Object.assign(control, control.type === "checkbox" ? { checked: isChecked(control, value) } : { value: text }));
         };
         field.store.subscribe(show);
         show();
         for (const control of controls) {
             control.addEventListener("focus", field.onFocus);
-            control.addEventListener(first.type === "text" ? "input" : "change", () => field.setValue(isList ? this.shown(first.name) : control.value));
+            control.addEventListener(first.type === "text" ? "input" : "change", () => field.setValue(valueOf(control)));
         }
     }
 

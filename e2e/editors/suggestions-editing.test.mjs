@@ -268,6 +268,41 @@ test("deleting the struck first row of a merged cell leaves the other rows", asy
     assert.equal(ada.editor.state.doc.textContent, "Tea5Cake7End");
 });
 
+const MERGED = tableOf(["4", "Tea"], ["5"], ["Cake", "7"]).replace("<td>Tea", '<td rowspan="2">Tea');
+
+async function withMovedCell(t, html = MERGED) {
+    const opened = await open(t, html);
+    await opened.reviewer.at("|4");
+    opened.reviewer.editor.commands.deleteRow();
+    await opened.ada.at("|4");
+    return opened;
+}
+
+for (const decision of ["declineAll", "acceptAll"]) {
+    test(`deleting the struck first row of a merged cell keeps its text after ${decision}`, async (t) => {
+        const { ada, expect } = await withMovedCell(t);
+        ada.editor.commands.deleteRow();
+        await expect(...Array(2).fill(tableOf(["5", "Tea"], ["Cake", "7"])));
+        ada.suggestions[decision]();
+        await expect(...Array(2).fill(tableOf(["5", "Tea"], ["Cake", "7"])));
+    });
+}
+
+test("undoing the deletion of the struck first row of a merged cell suggests the move again", async (t) => {
+    const { ada, expect } = await withMovedCell(t);
+    ada.editor.commands.deleteRow();
+    await ada.at("|5");
+    await ada.press("Control+z");
+    await expect(tableOf(["4", "Tea"], ["5"], ["Cake", "7"]), tableOf(["5", "Tea"], ["Cake", "7"]));
+});
+
+test("deleting the struck first row of a merged cell and the next one keeps its text", async (t) => {
+    const { ada, expect } = await withMovedCell(t, tableOf(["4", "Tea"], ["5"], ["6"]).replace("<td>Tea", '<td rowspan="3">Tea'));
+    const [anchorCell, headCell] = ["|4", "|5"].map((pattern) => positionOf(ada.editor.state, pattern) - 2);
+    ada.editor.chain().setCellSelection({ anchorCell, headCell }).deleteRow().run();
+    await expect(...Array(2).fill(tableOf(["6", "Tea"])));
+});
+
 test("typing in a cell leaves a suggested join of its paragraphs", async (t) => {
     const { ada, reviewer, expect } = await open(t, tableOf(["<p>Tea</p><p>pot</p>"]));
     await reviewer.at("|pot");

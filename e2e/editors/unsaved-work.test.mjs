@@ -28,6 +28,8 @@ const TABLE = [
     ["work that no status could dismiss", { failedFiles: true, replaced: true, ...NO_STATUS }, ""],
     ["a comment", { comments: [true], closed: true }, "comment sendable stored needsUser"],
     ["a comment for which there was no space", { comments: [true, false] }, "comment sendable needsUser"],
+    ["a comment and a value after withdrawn access", { comments: [true], values: [true], ...WITHDRAWN }, "comment sendable needsUser, values needsUser"],
+    ["a comment after an expired login", { comments: [true], ...SIGNED_OUT }, "comment sendable stored needsUser"],
     ["a value that is being typed", { typing: true, values: [true] }, "values sendable stored needsDocument needsUser"],
     ["a value that has lost its control", { values: [false] }, "values needsDocument needsUser"],
     ["a logout", { cleared: true, dirty: true, failedFiles: true, comments: [false], values: [false], ...SIGNED_OUT }, ""],

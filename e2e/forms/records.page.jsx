@@ -16,13 +16,14 @@ function Input({ record, type }) {
 
 function Records() {
     const [record, setRecord] = useState(1);
-    const { unsaved, connectionState } = useStatus(container);
+    const { unsaved, connectionState, returnedValues } = useStatus(container);
     return <>
         <Input record={record} type="number" />
         <Input record={record} type="date" />
         <Input record={record} type="email" />
         <button onClick={() => setRecord(record + 1)}>Next</button>
         <p id="status">{unsaved ? "saving" : connectionState}</p>
+        <p id="returned">{returnedValues.map(({ text }) => text).join()}</p>
     </>;
 }
 

@@ -19,7 +19,7 @@ export interface WaitingDocument extends Attempt {
     readonly due: boolean;
     /** Stops reporting it in this page. */
     readonly hide: () => void;
-    /** Deletes its edits. */
+    /** Deletes its edits, comments and typed values. */
     readonly discard: () => Promise<void>;
 }
 
@@ -91,12 +91,12 @@ export class Backlog {
     /** Those that do not report their work themselves. */
     get documents(): WaitingDocument[] {
         return [...this.#listing].filter(([key, { document }]) => !this.#hidden.has(key) && !this.#own.some((each) => each.id === document.id && each.unsaved))
-            .map(([key, { document: { id }, hasEdits }]) => ({
+            .map(([key, { document: { id }, names, hasEdits }]) => ({
                 ...this.#attempts.get(key),
                 id,
                 due: hasEdits && !this.#attempts.has(key),
                 hide: () => void this.#hidden.add(key),
-                discard: () => this.call(() => this.#work.discard(id)),
+                discard: () => this.call(() => this.#work.discard(id, names)),
             }));
     }
 

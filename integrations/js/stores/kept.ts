@@ -4,6 +4,7 @@
 import { randomId } from "../internal/hash.js";
 import { isMultiTenant, storagePrefixOf, tenantOf, workHooksOf } from "../internal/hooks.js";
 import { isObject } from "../internal/json.js";
+import type { Attributes } from "../thalweg-local.js";
 import type { Container } from "../thalweg.js";
 import type { Cause } from "./typed.js";
 import { CLEARED, pageChanged } from "./work.js";
@@ -38,7 +39,8 @@ const isKept = (value: unknown): value is Kept & { readonly owner?: unknown } =>
 
 const ifString = (value: unknown) => (typeof value === "string" ? value : undefined);
 
-function parse(record: string | null): (Kept & { readonly owner?: object | undefined })[] {
+/** Returns the values of a record. */
+export function parse(record: string | null): (Kept & { readonly owner?: Attributes | undefined })[] {
     try {
         return [JSON.parse(record ?? "[]") as unknown].flat().filter(isKept)
             .map(({ name, text, words, label, key, context, competes, owner }) => ({

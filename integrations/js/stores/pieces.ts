@@ -1,6 +1,8 @@
 // Lists the work of a document that the service lacks. All conditions about unsaved work ask this list.
 
 const UNAUTHORIZED = 401;
+const FORBIDDEN = 403;
+const NOT_FOUND = 404;
 
 /** What is known about a document and its page. */
 export interface Facts {
@@ -57,6 +59,8 @@ export function piecesOf(facts: Facts): Piece[] {
     // A store shows such work at the next opening, but a status reports it now.
     const held = open && (hasStatus || !storeWorks);
     const afterLogin = storeWorks && error === UNAUTHORIZED;
+    // Only an open document takes them from the device, and one that is withdrawn or deleted does not open again.
+    const returns = (stored: readonly boolean[]) => stored.every(Boolean) && error !== FORBIDDEN && error !== NOT_FOUND;
     const typing = open && facts.typing;
     const rows: Row[] = [
         // kind        exists                          sendable    stored                    needsDocument  needsUser
@@ -67,8 +71,8 @@ export function piecesOf(facts: Facts): Piece[] {
         ["unsendable", current && facts.unsendable,    false,      storeWorks,               held,          true],
         ["replaced",   hasStatus && facts.replaced,    false,      storeWorks,               held,          true],
         ["file",       hasStatus && facts.failedFiles, false,      false,                    false,         true],
-        ["comment",    comments.length > 0,            true,       comments.every(Boolean),  false,         true],
-        ["values",     values.length > 0 || typing,    typing,     values.every(Boolean),    held,          true],
+        ["comment",    comments.length > 0,            true,       returns(comments),        false,         true],
+        ["values",     values.length > 0 || typing,    typing,     returns(values),          held,          true],
     ];
     return rows.filter(([, exists]) => exists && !facts.cleared)
         .map(([kind, , sendable, stored, needsDocument, needsUser]) => ({ kind, sendable, stored, needsDocument, needsUser }));

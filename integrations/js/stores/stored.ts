@@ -3,6 +3,7 @@
 import { anyUsersOpening, reservedOpening, storesOf, type ClientStores } from "../internal/hooks.js";
 import type { openText, TextOptions } from "../thalweg-local.js";
 import type { ClientOptions, Container, ThalwegClient, UnsentEdit } from "../thalweg.js";
+import { parse, type Kept } from "./kept.js";
 import { isSending, sendUntilShown } from "./senders.js";
 import type { UnsentDocument } from "./unsent.js";
 import { takeOver } from "./work.js";
@@ -15,6 +16,8 @@ export interface Attempt {
     readonly error?: unknown;
     /** Its edits, if it was deleted or the user has lost access. */
     readonly refused?: { readonly document: Container; readonly edits: readonly UnsentEdit[] };
+    /** In that case, also the user's unsent comments and typed values, which the document can no longer show. */
+    readonly typed?: readonly Kept[];
 }
 
 const [FORBIDDEN, NOT_FOUND, GONE] = [403, 404, 410];
@@ -22,6 +25,8 @@ const CONCURRENT_DOCUMENTS = 4;
 const OPENERS = { text: "openText", tables: "openTables", list: "openList" } as const;
 
 const statusOf = (error: unknown) => (error as { status?: number } | undefined)?.status ?? 0;
+const isRefusal = (error: unknown) => [FORBIDDEN, NOT_FOUND].includes(statusOf(error));
+const isTyped = (name: string) => name.startsWith("typed/");
 const keyOf = ({ kind, tenant, id }: UnsentDocument) => JSON.stringify([kind, tenant, id]);
 
 function storageKeys(prefix: string): string[] {
@@ -59,6 +64,12 @@ function listingOf(names: readonly string[]): Listing {
         all.set(keyOf(own), { document, names: [...known?.names ?? [], name], hasEdits: known?.hasEdits === true || !own.returned });
     }
     return all;
+}
+
+/* Without edits, a document is synced before the service has been asked. An outage is no refusal, so this does not wait for its end. */
+async function checkAccess(container: Container, signal: AbortSignal): Promise<void> {
+    const failed = new Promise((resolve) => container.on("reconnectScheduled", resolve));
+    await Promise.race([container.connected({ signal }), failed]);
 }
 
 export class StoredWork {
@@ -144,33 +155,43 @@ export class StoredWork {
             await Promise.all(Array.from({ length: CONCURRENT_DOCUMENTS }, async () => {
                 for (let next; !signal.aborted && (next = due.shift());) {
                     const [key, { document, names }] = next;
-                    const attempt = await this.#send(document, signal).catch((error: unknown) => ({ error }));
+                    const attempt = await this.#send(document, names.some(isTyped), signal).catch((error: unknown) => ({ error }));
                     // The document was loaded again, and the next opening continues there.
                     const repeats = statusOf(attempt.error) === GONE && own.get(key)?.error === undefined;
                     streams.set(key, repeats ? Infinity : names.length);
-                    own.set(key, attempt);
+                    own.set(key, isRefusal(attempt.error) ? { ...attempt, typed: [...this.#recordsIn(names).values()].flat() } : attempt);
                 }
             }));
         }
     }
 
-    /** Deletes the edits of a service document. */
-    async discard(id: string): Promise<void> {
-        const container = await this.#open(id);
-        container.disconnect();
-        await container.discardPending().finally(() => container.close());
+    /* Returns the user's records of comments and typed values, by their keys. */
+    #recordsIn(names: readonly string[]): Map<string, Kept[]> {
+        const user = this.#userId();
+        const records = names.filter(isTyped).map((name) => [this.prefix + name, parse(localStorage.getItem(this.prefix + name))] as const);
+        return new Map(records.filter(([, values]) => user !== undefined && values.every(({ owner }) => !owner || owner.id === user)));
+    }
+
+    /** Deletes the edits of a service document, and the user's records among its names. */
+    async discard(id: string, names: readonly string[]): Promise<void> {
+        this.#recordsIn(names).forEach((_, key) => localStorage.removeItem(key));
+        if (!names.every(isTyped)) {
+            const container = await this.#open(id);
+            container.disconnect();
+            await container.discardPending().finally(() => container.close());
+        }
     }
 
     #open(id: string, signal?: AbortSignal): Promise<Container> {
         return this.client.openExisting(id, { initialObjects: {} }, { store: this.#options.store, ...(signal && { signal }), ...reservedOpening(), ...this.#opening });
     }
 
-    async #send({ kind, tenant, id }: UnsentDocument, signal: AbortSignal): Promise<Attempt> {
+    async #send({ kind, tenant, id }: UnsentDocument, hasTyped: boolean, signal: AbortSignal): Promise<Attempt> {
         if (tenant !== this.#tenant) {
             throw new Error(`the document ${id} belongs to the tenant ${tenant}, but the client to ${this.#tenant}`);
         }
         if (kind === "doc") {
-            return sendUntilShown(this.client, id, signal, (own) => this.#sendDocument(id, own));
+            return sendUntilShown(this.client, id, signal, (own) => this.#sendDocument(id, hasTyped, own));
         }
         if (!Object.hasOwn(OPENERS, kind)) {
             throw new Error(`the document ${id} of the kind ${kind} can only be sent by opening it with its key`);
@@ -181,7 +202,7 @@ export class StoredWork {
         return {};
     }
 
-    async #sendDocument(id: string, signal: AbortSignal): Promise<Attempt> {
+    async #sendDocument(id: string, hasTyped: boolean, signal: AbortSignal): Promise<Attempt> {
         const container = await this.#open(id, signal);
         try {
             // With a listener, the store keeps all rejected work until the user has seen it.
@@ -192,10 +213,13 @@ export class StoredWork {
                 before = rejections;
                 await container.synced({ signal }).catch((error: unknown) => (rejections > before ? undefined : Promise.reject(error)));
             }
+            if (hasTyped) {
+                await checkAccess(container, signal);
+            }
             takeOver(container);
             return {};
         } catch (error) {
-            const isRefused = container.connectionState === "closed" && [FORBIDDEN, NOT_FOUND].includes(statusOf(error));
+            const isRefused = container.connectionState === "closed" && isRefusal(error);
             return { error, ...(isRefused && { refused: { document: container, edits: container.unsentEdits } }) };
         } finally {
             // Closing would wait for edits that cannot be sent now.

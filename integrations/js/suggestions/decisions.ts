@@ -13,8 +13,8 @@ export interface Decision {
     readonly marks: readonly Mark[];
 }
 
-/* Each edit costs a call of the text, also one that leaves its characters alone. */
-function joined(edits: readonly Edit[]): Edit[] {
+/** Joins the edits that leave their characters alone. Each edit costs a call of the text. */
+export function joined(edits: readonly Edit[]): Edit[] {
     const result: Edit[] = [];
     for (const edit of edits) {
         const last = result.at(-1);

@@ -7,6 +7,7 @@ import { changesOf, type Change } from "../prosemirror/spans.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { cellsOf, crossingsOf, isBlockMarker, isInSuggestedCell } from "./crossings.js";
 import { formatTags, markOfKind } from "./inherited.js";
+import { completingMoves } from "./merged.js";
 import { DELETION, INSERTION, marksOf, type Mark } from "./tags.js";
 
 /* How many characters are read at first in search of the start of a block. */
@@ -215,5 +216,5 @@ export function direct(text: CollaborativeText, edits: readonly Edit[], moved: b
     const hasFormats = [...added.values()].some(({ formats }) => Object.keys(formats).length > 0);
     const correction = !hasFormats ? [] : edits.flatMap((edit): Edit[] =>
         ("insert" in edit ? [{ retain: edit.insert.length, attributes: added.get(edit)!.formats }] : "retain" in edit ? [{ retain: edit.retain }] : []));
-    return { stored: withoutTagsOf(stored, kept), correction };
+    return { stored: completingMoves(text, withoutTagsOf(stored, kept)), correction };
 }

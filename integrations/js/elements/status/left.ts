@@ -42,9 +42,9 @@ function errorText(error: unknown, texts: Messages): string | undefined {
 }
 
 /** Returns the notice for work that a closed page has left in the store, and that could not be sent. */
-export function waitingNotice({ id, error, refused, hide, discard, retry }: Waiting, texts: Messages): Notice {
-    const words = refused ? wordsOf([refused]) : [];
-    const action = refused?.edits.length ? { discard } : error && !refused ? { retry } : { dismiss: hide };
+export function waitingNotice({ id, error, refused, typed = [], hide, discard, retry }: Waiting, texts: Messages): Notice {
+    const words = [...refused ? wordsOf([refused]) : [], ...typed.map(({ label, text, words = text }) => ({ label, text: words }))];
+    const action = refused?.edits.length || typed.length > 0 ? { discard } : error && !refused ? { retry } : { dismiss: hide };
     return { key: `stored ${id}`, title: texts.noticeWaiting, text: errorText(error, texts) ?? texts.noticeOpenAgain, words, ...action };
 }
 

@@ -2,7 +2,8 @@
 
 import { isSecret } from "../../internal/secrets.js";
 import { ControlUndo } from "./undo.js";
-import type { Control } from "../model/values.js";
+import { followKeys } from "./unreadable.js";
+import { isDate, type Control } from "../model/values.js";
 
 const AUTOCOMPLETE = "autocomplete";
 const TEXT_TYPES = new Set(["textarea", "text", "search", "tel", "url", "email", "number"]);
@@ -40,6 +41,9 @@ export function guard(element: Element | undefined): void {
     if (element?.matches("input, textarea, select") && !guarded.has(element)) {
         const control = element as HTMLInputElement;
         guarded.set(control, TEXT_TYPES.has(control.type) ? new ControlUndo(control) : undefined);
+        if (control.type === "number" || isDate(control)) {
+            followKeys(control);
+        }
         // The attributes that tell this can change later.
         isSecret(control);
         preventRestoring(control);

@@ -353,9 +353,10 @@ export class ControlField extends Field {
     }
 
     override resume(interrupted: Interrupted): boolean {
-        // A choice waits only for its object, its button or an answer, and the page may offer others by now.
+        // A choice waits only for its object, its button or an answer. Another user may have created that object, and the page may
+        // offer other choices by now.
         const mayBeEmpty = this.group !== undefined || interrupted.problem === CHANGED;
-        const fits = !isChoice(this.#control) || (this.slot()?.missing === true || mayBeEmpty)
+        const fits = !isChoice(this.#control) || (this.isNested || mayBeEmpty)
             && interrupted.text.split("\n").every((each) => mayBeEmpty && each === "" || choiceStates(this.controls).includes(each));
         return fits && this.#control.type !== "output" && super.resume(interrupted);
     }

@@ -57,6 +57,11 @@ export abstract class FieldBase {
         return undefined;
     }
 
+    /** Whether it is below another field, whose object may be optional. */
+    protected get isNested(): boolean {
+        return this.name.includes(".");
+    }
+
     /** The element that tells where the user edits the field. */
     abstract get place(): Element | undefined;
 

@@ -16,6 +16,7 @@ import type { Problem } from "../options.js";
 import { BLOCKED, CHANGED, isDoubt, KEEP, UNFINISHED, withoutEnter } from "../model/problems.js";
 import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
 import { keepingSelection } from "../browser/selection.js";
+import { keysIn } from "../browser/unreadable.js";
 import type { FieldEdit } from "../saving/sent.js";
 import { snapshot, withValue, type Slot } from "../model/sources.js";
 import type { Interrupted } from "../saving/unsaved.js";
@@ -276,6 +277,25 @@ export abstract class Field extends FieldBase {
         this.handle({ type: "blur" });
     }
 
+    /**
+     * Call it before the field may end. If another user has stored the value that was waiting here, only this field would bring it back
+     * after their undo. So the value becomes an edit of this user, too.
+     */
+    claimEqual(): void {
+        const { own, stored } = this.#state;
+        if (own && !this.typed && this.isNested && !this.group) {
+            this.advance({ type: "sent", value: stored });
+            // The binding can end in a listener, which must not edit.
+            queueMicrotask(() => this.scope.attempt(this.name, () => {
+                const slot = this.slot()!;
+                const others = Array.isArray(stored) ? [stored.filter((each) => !own.split("\n").includes(String(each)))] : [];
+                if (sameJson(snapshot(slot.get()), stored)) {
+                    this.scope.container.edit(() => [...others, stored].forEach((value) => write(slot, value)));
+                }
+            }));
+        }
+    }
+
     /* Makes undo go back to a value that has arrived during the typing, and returns whether there is one. */
     #redirectUndo(): boolean {
         const slot = this.slot();
@@ -528,8 +548,17 @@ export abstract class Field extends FieldBase {
         this.handle({ type: "notice", problem: undefined });
     }
 
+    /* The keys of a text that the browser does not reveal. No script can put them back into a control. */
+    get #keys(): string {
+        return this.typed && this.text === "" ? keysIn(this.element) : "";
+    }
+
     /** Returns the typed value with what is needed to find its field again. */
     kept(): Kept {
+        return this.#keys ? this.detached(this.#keys) : this.#keptText();
+    }
+
+    #keptText(): Kept {
         const { own } = this.#state;
         const value = this.detached(own ?? this.text);
         // In the next control, nothing but its question would tell that the value hides that of another user.
@@ -557,8 +586,9 @@ export abstract class Field extends FieldBase {
     }
 
     /** Takes over a value that was typed into another binding of the field, and returns whether it could. */
-    resume({ text, problem, element, seen = this.#state.seen }: Interrupted): boolean {
-        if (this.typed || this.string !== undefined) {
+    resume({ text, problem, element, unreadable, seen = this.#state.seen }: Interrupted): boolean {
+        const lacksText = unreadable && !(unreadable.control.isConnected && (this.controls[0] ?? unreadable.control) === unreadable.control);
+        if (this.typed || this.string !== undefined || lacksText) {
             return false;
         }
         this.text = text;
@@ -574,6 +604,7 @@ export abstract class Field extends FieldBase {
     close(): void {
         const { scope } = this;
         scope.page.checkRow(this);
+        this.claimEqual();
         const { entry, enabled, seen } = this.#state;
         const slot = this.slot();
         const parsed = this.typed && slot ? this.parse(slot) : undefined;
@@ -581,7 +612,8 @@ export abstract class Field extends FieldBase {
             const element = this.focused || !enabled || isActive(this.element) ? this.element : undefined;
             const problem = entry.kind === "held" && entry.problem !== BLOCKED ? entry.problem : undefined;
             const cause = slot && !scope.source.removed() ? "reasonFormEnded" : undefined;
-            scope.page.unsaved.interrupt({ ...this.kept(), cause, problem, element, seen, dialog: this.findDialog() },
+            const unreadable = this.#keys ? { control: this.element!, value: this.kept() } : undefined;
+            scope.page.unsaved.interrupt({ ...this.#keptText(), cause, problem, element, seen, unreadable, dialog: this.findDialog() },
                 () => this.clearUnreadable());
         }
         // The next binding can be for another record.

@@ -377,7 +377,7 @@ export function parseText(text: string, control: Control | undefined, slot: Slot
 }
 
 /** Stores a value. An array node gets only its differences, so that the choices of several users add up. */
-export function write(slot: Slot, value: unknown, entered: Entered): void {
+export function write(slot: Slot, value: unknown, entered?: Entered): void {
     const node = slot.get() as (readonly unknown[] & { removeAt?(index: number): void; push(...values: unknown[]): void }) | undefined;
     if (!Array.isArray(value) || !node?.removeAt) {
         slot.set(value, entered);

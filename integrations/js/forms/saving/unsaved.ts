@@ -20,6 +20,8 @@ export interface Interrupted extends Kept {
     readonly element?: HTMLElement | undefined;
     /** The stored values that the user knew of. */
     readonly seen?: readonly unknown[];
+    /** The only control that has the text, and what is returned unless the next binding has that control. */
+    readonly unreadable?: { readonly control: Element; readonly value: Kept } | undefined;
     /** The dialog in which it has waited for Save. */
     readonly dialog?: Element | undefined;
 }
@@ -88,6 +90,7 @@ export class Unsaved {
         const setHidden = (hidden: boolean) => {
             if (hidden) {
                 [...this.#typed].forEach((field) => field.pause());
+                this.fields.forEach((field) => field.claimEqual());
             }
             this.#hidden = hidden;
             this.#keep();
@@ -295,7 +298,7 @@ export class Unsaved {
             if (owner === this && interrupted.delete(value) && !taken()) {
                 ended?.();
                 if (!value.dialog || !isDismissed(value.dialog)) {
-                    lost.push(value);
+                    lost.push(value.unreadable ? { ...value, ...value.unreadable.value, key: undefined } : value);
                 }
             }
         }

@@ -243,6 +243,17 @@ class OutdatedValuesIT extends OrderForms {
     }
 
     @ParameterizedTest
+    @CsvSource({"number, 47-11", "date, 0304"})
+    void aTextThatTheBrowserCannotReadIsReturnedWhenItsFieldIsUnbound(String type, String keys) throws IOException {
+        Page ada = open("records", "Ada", Scopes.ALL);
+        control(ada, type).pressSequentially(keys);
+
+        ada.getByText("Next").click();
+
+        assertThat(ada.locator("#returned")).hasText(keys);
+    }
+
+    @ParameterizedTest
     @CsvSource({"number, -, 9, 9, 5, -5", "date, 0304, 01012020, 2020-01-01, 2025, 2025-03-04"})
     void theStartOfAValueIsNotReplacedByThatOfAnotherUser(String type, String start, String keys, String other,
             String rest, String expected) throws IOException {

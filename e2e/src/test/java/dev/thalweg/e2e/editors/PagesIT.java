@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -286,6 +287,33 @@ class PagesIT {
         go("page-4");
         assertThat(status).containsText("This word is not allowedx4z");
         button("Dismiss").click();
+        assertThat(status).hasText("Saved");
+        assertEquals(List.of(), page.evaluate("sendUnsent(client)"));
+    }
+
+    @Test
+    void anUnsentCommentOfAWithdrawnDocumentIsShownAfterAReload() throws IOException {
+        open("vue", "store=ada&userId=Ada");
+        page.locator(".tiptap").pressSequentially("m1z");
+        page.keyboard().press("Shift+Home");
+        page.getByText("Add comment").click();
+        page.locator("thalweg-threads textarea").fill("m2z");
+        awaitAuthors(Map.of("m1z", "Ada"));
+        page.waitForFunction("!asks()");
+        wiki.withdraw("page-1");
+        assertThat(status).containsText("m2z");
+        assertEquals(true, page.evaluate("asks()"));
+
+        page.onDialog(Dialog::accept);
+        go("page-2");
+        page.reload();
+        awaitConnected("page-2");
+        page.evaluate("sendUnsent(client).then(() => {})");
+
+        assertThat(status).containsText("In “Page 1”It was deleted, or you no longer have access to it.");
+        assertThat(status).containsText("m2z");
+        button("Discard").click();
+        button("Discard").click();
         assertThat(status).hasText("Saved");
         assertEquals(List.of(), page.evaluate("sendUnsent(client)"));
     }

@@ -110,6 +110,24 @@ class WaitingValuesIT extends OrderForms {
         assertThat(ada.getByText("Gate 5")).hasCount(note.equals("Gate 5") ? 1 : 0);
     }
 
+    @Test
+    void aWaitingValueOutlivesAReloadAndTheUndoOfAnEqualOne() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        List.of(ada, bob).forEach(page -> page.evaluate(DELIVERY));
+        List.of(ada, bob).forEach(page -> enter(control(page, "delivery.note"), "Gate 2"));
+        enter(control(bob, "delivery.days"), "3");
+        assertThat(control(ada, "delivery.days")).hasValue("3");
+        reloadWithDelivery(ada);
+        enter(control(ada, "title"), "Spares");
+        assertThat(control(bob, "title")).hasValue("Spares");
+
+        bob.evaluate("container.undo()");
+
+        awaitTitleAfterAnotherEdit(bob, "Spares");
+        awaitStored(order -> order.delivery().map(Delivery::note), Optional.of("Gate 2"));
+    }
+
     private static void reloadWithDelivery(Page page) {
         page.onDialog(Dialog::accept);
         page.reload();
