@@ -3,10 +3,10 @@
 import * as core from "@angular/core";
 import { computed, effect, ElementRef, inject, input, signal, untracked, type OnInit } from "@angular/core";
 import { DefaultValueAccessor, FormControl, NG_VALUE_ACCESSOR, NgControl, type ControlValueAccessor } from "@angular/forms";
-import type { FieldOptions } from "../forms/index.js";
-import { invalidArgument } from "../forms/scope.js";
 import { fieldFor, type FieldState, type SingleField } from "../forms/field/single.js";
+import type { FieldOptions } from "../forms/index.js";
 import { isTyping } from "../forms/model/values.js";
+import { invalidArgument } from "../forms/scope.js";
 import { same } from "../stores/store.js";
 import { injectStore } from "./store.js";
 

@@ -1,8 +1,8 @@
 // Keeps the controls of Angular's reactive forms in step with a binding. They learn of a value only through events.
 
+import { formModel, isUpdating, updating } from "../forms/browser/widgets.js";
 import { isBound } from "../forms/field/controls.js";
 import { chosenIn, isChoice, isSelect, type Control } from "../forms/model/values.js";
-import { formModel, isUpdating, updating } from "../forms/browser/widgets.js";
 import { adapterListeners } from "../internal/adapters.js";
 import type { Unsubscribe } from "../stores/store.js";
 

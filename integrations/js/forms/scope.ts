@@ -1,10 +1,10 @@
 import { partOf } from "../internal/owners.js";
 import { wording } from "../internal/wording.js";
 import type { Container } from "../thalweg.js";
-import type { FormOptions, Problem } from "./options.js";
-import { pageOf, type Page } from "./page.js";
 import { BLOCKED, FAILED, INCOMPLETE } from "./model/problems.js";
 import { IncompleteObject, type Source } from "./model/sources.js";
+import type { FormOptions, Problem } from "./options.js";
+import { pageOf, type Page } from "./page.js";
 
 export const invalidArgument = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });
 

@@ -3,12 +3,12 @@
 import { isPassword } from "../internal/secrets.js";
 import { wantedDocuments } from "../stores/cache.js";
 import { page, watchPage } from "../stores/work.js";
-import { isBound, wasBound } from "./field/controls.js";
-import type { FormBinding } from "./index.js";
 import { setEnabled } from "./browser/marks.js";
 import { reset } from "./browser/rendered.js";
-import type { Control } from "./model/values.js";
 import { announceUpdate, changeValues } from "./browser/widgets.js";
+import { isBound, wasBound } from "./field/controls.js";
+import type { FormBinding } from "./index.js";
+import type { Control } from "./model/values.js";
 
 const CONTROLS = ":is(input, textarea, select):is([name], [data-name]):not([data-unbound], [type=submit], [type=reset], [type=button], [type=image], [type=file])";
 const BUTTONS = "button:is([data-set], [data-add], [data-remove], [data-move])";

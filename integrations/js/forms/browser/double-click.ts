@@ -3,9 +3,9 @@
 import { isActive } from "../../internal/focus.js";
 import { capture } from "../../internal/listen.js";
 import type { Unsubscribe } from "../../stores/store.js";
-import { isGuarded } from "./guards.js";
 import { wordAround } from "../model/merge.js";
 import { isTyping } from "../model/values.js";
+import { isGuarded } from "./guards.js";
 
 function placeOf(element: Element): string {
     const { x, y } = element.getBoundingClientRect();

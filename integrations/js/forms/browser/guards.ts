@@ -1,9 +1,9 @@
 // Keeps the browser from putting outdated values into controls, which would then count as entered.
 
 import { isSecret } from "../../internal/secrets.js";
+import { isDate, type Control } from "../model/values.js";
 import { ControlUndo } from "./undo.js";
 import { followKeys } from "./unreadable.js";
-import { isDate, type Control } from "../model/values.js";
 
 const AUTOCOMPLETE = "autocomplete";
 const TEXT_TYPES = new Set(["textarea", "text", "search", "tel", "url", "email", "number"]);

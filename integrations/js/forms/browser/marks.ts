@@ -7,8 +7,8 @@ import { addLook } from "../../internal/look.js";
 import { overlay } from "../../internal/overlay.js";
 import { wording } from "../../internal/wording.js";
 import type { ReturnedValue } from "../../stores/typed.js";
-import type { Answer, Problem } from "../options.js";
 import { DISMISS, RETURNED } from "../model/problems.js";
+import type { Answer, Problem } from "../options.js";
 
 const ANSWERS_LOOK = `
 span:where(.thalweg-answers, .thalweg-error[data-thalweg-added]:has(+ .thalweg-answers)) {

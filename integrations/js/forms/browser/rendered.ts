@@ -7,8 +7,8 @@
 
 import { isActive } from "../../internal/focus.js";
 import { sameJson } from "../../internal/json.js";
-import { asRestored } from "./copies.js";
 import { chosenIn, isChoice, isSelect, isTyping, type Control } from "../model/values.js";
+import { asRestored } from "./copies.js";
 import { formModel } from "./widgets.js";
 
 /** Whether the browser may have filled in the values of an earlier visit of the page. */

@@ -1,9 +1,9 @@
 // Keeps the selection of a control whose value a script replaces. Browsers put the caret at the end, so the next keys would be appended.
 
 import { isActive } from "../../internal/focus.js";
-import { isUnnoticed } from "./attention.js";
 import { changedWords } from "../model/merge.js";
 import { isDate, isTyping } from "../model/values.js";
+import { isUnnoticed } from "./attention.js";
 
 type TextElement = HTMLInputElement | HTMLTextAreaElement;
 

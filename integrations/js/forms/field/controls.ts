@@ -11,25 +11,25 @@ import type { SharedString } from "../../thalweg-string.js";
 import type { Handle } from "../../thalweg.js";
 import { isBrowsing } from "../browser/browsing.js";
 import { asRestored, markOriginal } from "../browser/copies.js";
-import { isRounded, withChanges } from "../model/entry.js";
-import { Field } from "./field.js";
-import type { Form } from "../form.js";
 import { guard } from "../browser/guards.js";
 import { insertAfter, Note, setAttribute, setEnabled } from "../browser/marks.js";
-import { mergeWords } from "../model/merge.js";
-import type { Answer, Problem } from "../options.js";
-import { CHANGED, UNFINISHED } from "../model/problems.js";
-import { enteredIn, offerOf } from "./proposals.js";
 import { asRendered, isChosenEarly, isRevisited, isTypedEarly } from "../browser/rendered.js";
+import { announceUpdate, changeValues, isUpdating } from "../browser/widgets.js";
+import type { Form } from "../form.js";
+import { isRounded, withChanges } from "../model/entry.js";
+import { mergeWords } from "../model/merge.js";
+import { CHANGED, UNFINISHED } from "../model/problems.js";
 import { isNode, snapshot, withValue, type Slot } from "../model/sources.js";
-import { isTextControl, TextControl } from "./text.js";
-import { markThreads } from "../threads.js";
-import type { Interrupted } from "../saving/unsaved.js";
 import {
     choiceStates, chosenIn, editsDate, hasOtherFormat, isChoice, isDate, isFormatting, isList, isTyping, lacksOption, parse, parseChoice,
     parseText, setError, show, showChosen, textOf, type Control, type Parsed,
 } from "../model/values.js";
-import { announceUpdate, changeValues, isUpdating } from "../browser/widgets.js";
+import type { Answer, Problem } from "../options.js";
+import type { Interrupted } from "../saving/unsaved.js";
+import { markThreads } from "../threads.js";
+import { Field } from "./field.js";
+import { enteredIn, offerOf } from "./proposals.js";
+import { isTextControl, TextControl } from "./text.js";
 
 /* The controls whose value comes from a binding, not from a user who has typed before the document was open, with their present field. */
 const bound = new WeakMap<Element, Field | undefined>();

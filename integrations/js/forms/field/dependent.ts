@@ -1,8 +1,8 @@
 // Tells why a select has lost the option of its stored value. After the user's own change of another field, such as a country, that value
 // is outdated. A page that follows the edit of another user, or loads its options late, must leave it alone.
 
-import type { Field } from "./field.js";
 import type { Scope } from "../scope.js";
+import type { Field } from "./field.js";
 
 /** A stored value that had an option, and the change that was the latest when the select began to show it. */
 interface Offer {

@@ -2,12 +2,12 @@ import { DIALOG } from "../../internal/dialogs.js";
 import type { Kept } from "../../stores/kept.js";
 import type { Cause } from "../../stores/typed.js";
 import { actionCount } from "../browser/dismissal.js";
-import type { Group } from "../saving/group.js";
-import type { Answer } from "../options.js";
-import { keptOf } from "./origin.js";
-import type { Scope } from "../scope.js";
 import { snapshot, type Slot } from "../model/sources.js";
 import type { Control, Parsed } from "../model/values.js";
+import type { Answer } from "../options.js";
+import type { Group } from "../saving/group.js";
+import type { Scope } from "../scope.js";
+import { keptOf } from "./origin.js";
 
 /** Where a field is in the document and in the page, and what it needs from its controls. `Field` adds its state. */
 export abstract class FieldBase {

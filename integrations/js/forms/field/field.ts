@@ -5,22 +5,22 @@ import { isSecret } from "../../internal/secrets.js";
 import type { Kept } from "../../stores/kept.js";
 import { noteLook } from "../browser/attention.js";
 import { isBrowsing, isBrowsingTo } from "../browser/browsing.js";
+import { currentEvent, isUserEvent, Visit } from "../browser/focus.js";
+import { undoOf } from "../browser/guards.js";
+import { keepingSelection } from "../browser/selection.js";
+import { keysIn } from "../browser/unreadable.js";
 import {
     competes, INITIAL, isOutdated, isRefused, isWritable, next, problemIn, questionOf, waitsForRow,
     type Effect, type EntryEvent, type EntryState, type Finished, type Findings,
 } from "../model/entry.js";
-import { FieldBase } from "./field-base.js";
-import { currentEvent, isUserEvent, Visit } from "../browser/focus.js";
-import { undoOf } from "../browser/guards.js";
-import type { Problem } from "../options.js";
 import { BLOCKED, CHANGED, isDoubt, KEEP, UNFINISHED, withoutEnter } from "../model/problems.js";
-import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
-import { keepingSelection } from "../browser/selection.js";
-import { keysIn } from "../browser/unreadable.js";
-import type { FieldEdit } from "../saving/sent.js";
 import { snapshot, withValue, type Slot } from "../model/sources.js";
-import type { Interrupted } from "../saving/unsaved.js";
 import { hasPartialYear, textFor, textOf, write, type Control, type Parsed } from "../model/values.js";
+import type { Problem } from "../options.js";
+import type { FieldEdit } from "../saving/sent.js";
+import type { Interrupted } from "../saving/unsaved.js";
+import { FieldBase } from "./field-base.js";
+import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
 
 /** The latest rejection of a field. */
 interface Rejection {

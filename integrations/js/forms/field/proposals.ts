@@ -3,10 +3,10 @@
 import type { Proposal } from "../../comments/index.js";
 import type { Offer } from "../../internal/adapters.js";
 import { sameJson } from "../../internal/json.js";
-import type { Field } from "./field.js";
-import { wordsOf } from "./origin.js";
 import { snapshot, withValue, type Slot } from "../model/sources.js";
 import { parse, show, type Control, type Parsed } from "../model/values.js";
+import type { Field } from "./field.js";
+import { wordsOf } from "./origin.js";
 
 const isUsable = (control: Control) => !control.matches(":disabled, [readonly], output");
 

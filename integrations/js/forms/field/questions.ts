@@ -5,12 +5,12 @@ import { isSecret } from "../../internal/secrets.js";
 import { formProblem } from "../../internal/wording.js";
 import { competes, type Doubt, type EntryState, type Findings, type Unnoticed } from "../model/entry.js";
 import { mergeWords } from "../model/merge.js";
-import type { Answer, Problem } from "../options.js";
-import { wordsOf } from "./origin.js";
 import { DISCARD, KEEP_BOTH, ROW_DISPLACED, SAVE } from "../model/problems.js";
-import type { Scope } from "../scope.js";
 import type { Slot } from "../model/sources.js";
 import { hasPartialYear, isTyping, kindOf, plainDigits, separatorIn, separatorOf, type Control, type Parsed } from "../model/values.js";
+import type { Answer, Problem } from "../options.js";
+import type { Scope } from "../scope.js";
+import { wordsOf } from "./origin.js";
 
 /** What the user has entered for a field. */
 export interface Input {

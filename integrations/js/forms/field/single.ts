@@ -10,19 +10,19 @@ import type { Kept } from "../../stores/kept.js";
 import { storeOf, type Store } from "../../stores/store.js";
 import { isBrowsing } from "../browser/browsing.js";
 import { ruleOutDismissal } from "../browser/dismissal.js";
-import { Field } from "./field.js";
 import { currentEvent, segmentsOf, type Visit } from "../browser/focus.js";
-import type { Group } from "../saving/group.js";
 import { guard } from "../browser/guards.js";
 import { sameAnswers } from "../browser/marks.js";
-import type { Answer, BoundField, FieldOptions } from "../options.js";
 import { INVALID } from "../model/problems.js";
-import { offerOf } from "./proposals.js";
-import { checkOptions, invalidArgument, Scope } from "../scope.js";
 import { isNode, snapshot, valueSource, type Slot } from "../model/sources.js";
-import { markThreads } from "../threads.js";
-import type { Interrupted } from "../saving/unsaved.js";
 import { editsDate, isDate, isTyping, parseValue, textOf, type Control, type Parsed } from "../model/values.js";
+import type { Answer, BoundField, FieldOptions } from "../options.js";
+import type { Group } from "../saving/group.js";
+import type { Interrupted } from "../saving/unsaved.js";
+import { checkOptions, invalidArgument, Scope } from "../scope.js";
+import { markThreads } from "../threads.js";
+import { Field } from "./field.js";
+import { offerOf } from "./proposals.js";
 
 /* React ends a binding some time after it has removed the control. */
 const UNMOUNT_MILLIS = 1000;

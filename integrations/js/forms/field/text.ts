@@ -6,9 +6,9 @@ import { isActive } from "../../internal/focus.js";
 import { TextBinding } from "../../internal/text-binding.js";
 import type { Edit } from "../../thalweg-local.js";
 import type { SharedString } from "../../thalweg-string.js";
-import { changedWords, mergeWords } from "../model/merge.js";
 import { directionOf } from "../browser/undo.js";
 import { changeValues, isUpdating } from "../browser/widgets.js";
+import { changedWords, mergeWords } from "../model/merge.js";
 
 type TextElement = HTMLInputElement | HTMLTextAreaElement;
 

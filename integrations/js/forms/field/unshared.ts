@@ -1,5 +1,5 @@
-import type { Form } from "../form.js";
 import { insertAfter, Note, setEnabled } from "../browser/marks.js";
+import type { Form } from "../form.js";
 import { UNSHARED } from "../model/problems.js";
 
 /** The controls for secrets that have a field. They are disabled, because users would expect them to be saved. */

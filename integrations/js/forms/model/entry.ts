@@ -3,8 +3,8 @@
 import { sameJson } from "../../internal/json.js";
 import { INVALID_ROW, LATE_WRITE } from "../../internal/rejections.js";
 import type { Problem } from "../options.js";
-import { BLOCKED, CHANGED, INCOMPLETE, INVALID_VALUE, isDoubt, UNFINISHED } from "./problems.js";
 import type { Sent } from "../saving/sent.js";
+import { BLOCKED, CHANGED, INCOMPLETE, INVALID_VALUE, isDoubt, UNFINISHED } from "./problems.js";
 import type { Parsed } from "./values.js";
 
 /** What the controls of a field show. A notice is an error that is not about this text, such as the rejection of a choice. */

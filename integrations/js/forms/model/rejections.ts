@@ -4,10 +4,10 @@ import { INVALID_ROW, LATE_WRITE } from "../../internal/rejections.js";
 import { formProblem } from "../../internal/wording.js";
 import type { Outcome, WaitingWork } from "../../stores/shown.js";
 import type { UnsentEdit } from "../../thalweg.js";
-import type { AddedRow } from "../rows/added-row.js";
 import type { Field } from "../field/field.js";
-import type { Group } from "../saving/group.js";
 import type { Problem } from "../options.js";
+import type { AddedRow } from "../rows/added-row.js";
+import type { Group } from "../saving/group.js";
 
 /** A bound field, with what a rejection has to do with it. */
 export interface Candidate {

@@ -4,11 +4,11 @@ import { asFormWrite, isTreeNode, placeOf, setCreates, type Placed } from "../..
 import { isObject } from "../../internal/json.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import { watch } from "../../stores/values.js";
-import type { Reading } from "../../thalweg.js";
 import type { SharedString } from "../../thalweg-string.js";
+import type { Reading } from "../../thalweg.js";
+import type { Format, FormOptions, FormValue } from "../options.js";
 import { watchKey } from "./keys.js";
 import type { Path } from "./operations.js";
-import type { Format, FormOptions, FormValue } from "../options.js";
 
 const LEAF = "com.fluidframework.leaf.";
 

@@ -4,10 +4,10 @@ import type { WaitingWork } from "../../stores/shown.js";
 import { watch } from "../../stores/values.js";
 import type { RejectedEdit } from "../../thalweg.js";
 import type { Form } from "../form.js";
-import type { Entered } from "./new-row.js";
 import { isEditOf, mayStore, startsWith, touches, writesOf } from "../model/operations.js";
-import type { Rows } from "./rows.js";
 import { copierOf, identifierOf, isNode } from "../model/sources.js";
+import type { Entered } from "./new-row.js";
+import type { Rows } from "./rows.js";
 
 /** A row that the user has added, until the service has decided on it. A rejection also takes back the later edits of the row. */
 export class AddedRow implements WaitingWork {

@@ -7,20 +7,20 @@ import type { Kept } from "../../stores/kept.js";
 import { markShown } from "../../stores/shown.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import type { RejectedEdit } from "../../thalweg.js";
-import type { AddedRow } from "./added-row.js";
-import { isBound } from "../field/controls.js";
-import type { Doubt } from "../model/entry.js";
-import type { Form } from "../form.js";
 import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "../browser/marks.js";
-import type { Answer, Problem } from "../options.js";
-import { keptOf } from "../field/origin.js";
-import { REQUIRED, withoutEnter } from "../model/problems.js";
-import { answersTo, doubtOf } from "../field/questions.js";
-import { endsWithName } from "../model/rejections.js";
 import { asRendered, noteDefault, reset } from "../browser/rendered.js";
+import { announceUpdate } from "../browser/widgets.js";
+import { isBound } from "../field/controls.js";
+import { keptOf } from "../field/origin.js";
+import { answersTo, doubtOf } from "../field/questions.js";
+import type { Form } from "../form.js";
+import type { Doubt } from "../model/entry.js";
+import { REQUIRED, withoutEnter } from "../model/problems.js";
+import { endsWithName } from "../model/rejections.js";
 import { rowContent, rowSlot, type Slot } from "../model/sources.js";
 import { chosenIn, isChoice, isSelect, parse, show, showChosen, textFor, type Control } from "../model/values.js";
-import { announceUpdate } from "../browser/widgets.js";
+import type { Answer, Problem } from "../options.js";
+import type { AddedRow } from "./added-row.js";
 
 /** The controls with one name. */
 interface Input {

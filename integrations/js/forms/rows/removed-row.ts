@@ -8,12 +8,12 @@ import { afterPress } from "../../internal/press.js";
 import type { Kept } from "../../stores/kept.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import { typedValuesOf } from "../../stores/typed.js";
-import type { Field } from "../field/field.js";
 import { isUserEvent } from "../browser/focus.js";
-import { DISMISS, ROW_REMOVED } from "../model/problems.js";
-import type { Scope } from "../scope.js";
 import { selectedIn } from "../browser/selection.js";
+import type { Field } from "../field/field.js";
+import { DISMISS, ROW_REMOVED } from "../model/problems.js";
 import { isTyping } from "../model/values.js";
+import type { Scope } from "../scope.js";
 
 /** An element and its ancestors, each with the element that followed it. */
 type Path = readonly { readonly element: Element; readonly next: Element | null }[];

@@ -8,17 +8,17 @@ import type { Kept } from "../../stores/kept.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import { watch } from "../../stores/values.js";
 import type { TreeArrayNode, TreeNode } from "../../thalweg-tree.js";
-import { AddedRow } from "./added-row.js";
-import { CONFIRMATION, isConfirmed } from "../saving/buttons.js";
-import type { Form } from "../form.js";
-import type { Group } from "../saving/group.js";
 import { warnOfReferences } from "../browser/labels.js";
 import { markAdded, separateRadios, setEnabled } from "../browser/marks.js";
-import { NewRow } from "./new-row.js";
+import type { Form } from "../form.js";
 import { REMOVE_FOR_GOOD } from "../model/problems.js";
-import { Removals } from "./removals.js";
-import { invalidArgument } from "../scope.js";
 import { identifierOf, isNode, rowContent, rowSlot } from "../model/sources.js";
+import { CONFIRMATION, isConfirmed } from "../saving/buttons.js";
+import type { Group } from "../saving/group.js";
+import { invalidArgument } from "../scope.js";
+import { AddedRow } from "./added-row.js";
+import { NewRow } from "./new-row.js";
+import { Removals } from "./removals.js";
 
 type ArrayNode = TreeNode & readonly unknown[] & Pick<TreeArrayNode,
     "removeAt" | "moveToIndex"> & { insertAt(index: number, content: unknown): void };

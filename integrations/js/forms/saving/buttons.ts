@@ -2,14 +2,14 @@
 
 import { acceptClick } from "../../internal/clicks.js";
 import { all } from "../../stores/store.js";
+import { setAttribute, setEnabled } from "../browser/marks.js";
 import type { Field } from "../field/field.js";
 import type { Form } from "../form.js";
-import { setAttribute, setEnabled } from "../browser/marks.js";
-import type { Problem } from "../options.js";
 import { BLOCKED, CONFIRM, ROW_DISPLACED } from "../model/problems.js";
 import type { Slot } from "../model/sources.js";
-import { isDraft } from "./unsaved.js";
 import { parseBoolean, type Parsed } from "../model/values.js";
+import type { Problem } from "../options.js";
+import { isDraft } from "./unsaved.js";
 
 const nameOf = (button: Element) => button.getAttribute("data-set")!;
 

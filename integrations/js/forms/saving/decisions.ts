@@ -7,12 +7,12 @@ import { onFailedEdit } from "../../stores/outdated.js";
 import { displaysOf, markShown, type Outcome, type WaitingWork } from "../../stores/shown.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import type { Container, RejectedEdit, UnsentEdit } from "../../thalweg.js";
-import type { AddedRow } from "../rows/added-row.js";
 import type { Field } from "../field/field.js";
 import { isEditOf, mentions } from "../model/operations.js";
-import type { Page } from "../page.js";
 import { problemOf } from "../model/problems.js";
 import { endsWithName, route, type Action, type Candidate, type Facts } from "../model/rejections.js";
+import type { Page } from "../page.js";
+import type { AddedRow } from "../rows/added-row.js";
 import { isDraft } from "./unsaved.js";
 
 export class Decisions {

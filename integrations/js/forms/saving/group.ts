@@ -6,16 +6,16 @@ import { afterPress } from "../../internal/press.js";
 import { INVALID_ROW } from "../../internal/rejections.js";
 import { SEND_FAILED } from "../../internal/sending.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
-import { isConfirmed } from "./buttons.js";
-import { fieldOf } from "../field/controls.js";
 import { ruleOutDismissal } from "../browser/dismissal.js";
+import { Note, setAttribute, setEnabled } from "../browser/marks.js";
+import { fieldOf } from "../field/controls.js";
 import type { Field } from "../field/field.js";
 import type { Form } from "../form.js";
-import { Note, setAttribute, setEnabled } from "../browser/marks.js";
-import type { Problem } from "../options.js";
-import type { Save } from "./pending.js";
 import { BLOCKED, SAVE_WAITING } from "../model/problems.js";
+import type { Problem } from "../options.js";
 import type { Rows } from "../rows/rows.js";
+import { isConfirmed } from "./buttons.js";
+import type { Save } from "./pending.js";
 import { isDraft } from "./unsaved.js";
 
 /** A Save button, or an element whose button is rendered later. */

@@ -1,6 +1,6 @@
 import { onDismissal } from "../browser/dismissal.js";
-import type { Group } from "./group.js";
 import type { Control } from "../model/values.js";
+import type { Group } from "./group.js";
 
 /** The groups in the forms of one container, by their elements. */
 export class Groups {

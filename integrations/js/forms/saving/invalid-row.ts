@@ -5,12 +5,12 @@ import { violationsOf } from "../../internal/rejections.js";
 import type { WaitingWork } from "../../stores/shown.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import type { Container, RejectedEdit } from "../../thalweg.js";
-import type { Field } from "../field/field.js";
 import { insertAfter, Note } from "../browser/marks.js";
+import type { Field } from "../field/field.js";
+import { answersTo } from "../field/questions.js";
+import { OTHER_INVALID } from "../model/problems.js";
 import type { Problem } from "../options.js";
 import type { Page } from "../page.js";
-import { OTHER_INVALID } from "../model/problems.js";
-import { answersTo } from "../field/questions.js";
 import type { Scope } from "../scope.js";
 
 interface Wait {

@@ -1,9 +1,9 @@
 // The edits of a container's forms on which the service has not decided yet.
 
-import type { AddedRow } from "../rows/added-row.js";
 import type { Field } from "../field/field.js";
-import type { Group } from "./group.js";
+import type { AddedRow } from "../rows/added-row.js";
 import type { Rows } from "../rows/rows.js";
+import type { Group } from "./group.js";
 import { FieldEdit } from "./sent.js";
 
 /** The edit of a Save button. Each of its fields has an item, too. */

@@ -4,9 +4,9 @@
 import { pageChanged } from "../../stores/work.js";
 import type { Container } from "../../thalweg.js";
 import type { Field } from "../field/field.js";
+import { INVALID_VALUE } from "../model/problems.js";
 import type { Problem } from "../options.js";
 import type { Page } from "../page.js";
-import { INVALID_VALUE } from "../model/problems.js";
 
 /** A rejected choice, which its control no longer shows. */
 interface Choice {

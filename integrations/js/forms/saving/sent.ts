@@ -2,9 +2,9 @@ import { sameJson } from "../../internal/json.js";
 import type { RejectedEdit, UnsentEdit } from "../../thalweg.js";
 import type { Field } from "../field/field.js";
 import { isEditOf, mayStore, touches, writesOf } from "../model/operations.js";
-import type { Problem } from "../options.js";
 import type { Candidate } from "../model/rejections.js";
 import { snapshot } from "../model/sources.js";
+import type { Problem } from "../options.js";
 
 /** An edit of a field. */
 export interface Sent {

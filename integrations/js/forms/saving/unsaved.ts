@@ -10,8 +10,8 @@ import { workOf } from "../../stores/work.js";
 import type { Container } from "../../thalweg.js";
 import { actionCount, isDismissed, isShown, onDismissal, watchActions } from "../browser/dismissal.js";
 import type { Field } from "../field/field.js";
-import type { Problem } from "../options.js";
 import { CHANGED, UNFINISHED } from "../model/problems.js";
+import type { Problem } from "../options.js";
 
 /** What a user was typing into a field whose binding has ended. */
 export interface Interrupted extends Kept {
