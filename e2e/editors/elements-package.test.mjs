@@ -23,7 +23,7 @@ const [script] = bundle('import "thalweg/elements"').outputFiles;
 test("the sizes stay within their limits", (t) => {
     const [stylesheet] = bundle('@import "thalweg/elements.css";', "css").outputFiles;
     const [forms] = bundle('import * as forms from "thalweg/forms"; globalThis.forms = forms').outputFiles;
-    for (const [name, file, limit] of [["script", script, 78_900], ["stylesheet", stylesheet, 7450], ["script of forms", forms, 57_562]]) {
+    for (const [name, file, limit] of [["script", script, 78_900], ["stylesheet", stylesheet, 7450], ["script of forms", forms, 56_160]]) {
         const { length } = gzipSync(file.contents, { level: 9 });
         t.diagnostic(`${name}: ${length} bytes with gzip`);
         assert.ok(length <= limit, `the ${name} has ${length} bytes, the limit is ${limit}`);

@@ -6,7 +6,7 @@ import { DefaultValueAccessor, FormControl, NG_VALUE_ACCESSOR, NgControl, type C
 import { fieldFor, type FieldState, type SingleField } from "../forms/field/single.js";
 import type { FieldOptions } from "../forms/index.js";
 import { isTyping } from "../forms/model/values.js";
-import { invalidArgument } from "../forms/scope.js";
+import { invalidArgument } from "../internal/errors.js";
 import { same } from "../stores/store.js";
 import { injectStore } from "./store.js";
 

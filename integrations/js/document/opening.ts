@@ -10,6 +10,7 @@ import { watchMisfits } from "../stores/outdated.js";
 import { workOf } from "../stores/work.js";
 import type { Container, ThalwegClient, TokenProvider } from "../thalweg.js";
 import { declare } from "./description.js";
+import { watchFormats } from "./formats.js";
 import type { Load } from "./modules.js";
 import { recordView, type RecordView } from "./record.js";
 import type { Responses, RowLink } from "./requests.js";
@@ -80,6 +81,7 @@ async function open({ name, store, load }: DocumentRequest, responses: Responses
     const note = (container: Container) => {
         opened.set(container, { client, link, record: recordView(container, link.tree, configurations[link.tree]), user: userIdOf(token) });
         watchMisfits(container);
+        watchFormats(container);
         noteOversized(container, token);
         return container;
     };

@@ -1,3 +1,4 @@
+import { invalidArgument } from "../internal/errors.js";
 import { partOf } from "../internal/owners.js";
 import { wording } from "../internal/wording.js";
 import type { Container } from "../thalweg.js";
@@ -5,8 +6,6 @@ import { BLOCKED, FAILED, INCOMPLETE } from "./model/problems.js";
 import { IncompleteObject, type Source } from "./model/sources.js";
 import type { FormOptions, Problem } from "./options.js";
 import { pageOf, type Page } from "./page.js";
-
-export const invalidArgument = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });
 
 export function checkOptions(options: Pick<FormOptions, "container" | "part">): void {
     if (typeof options?.container?.canEdit !== "function") {

@@ -6,13 +6,15 @@ import { selectionHiders } from "./adapters.js";
 import { NULL_PREFIX } from "./blocks.js";
 import { Caret } from "./caret.js";
 import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type User } from "./cursors.js";
-import { growthOf } from "./edits.js";
+import { EditorSteps } from "./editor-steps.js";
+import { growthOf, touches } from "./edits.js";
 import { isActive, refocus } from "./focus.js";
 import { hash } from "./hash.js";
 import { textClassOf } from "./hooks.js";
 import type { ContentOptions, Policy } from "./safe.js";
 import { hasSuggestionKeys, type Adopted, type Suggester } from "./suggested.js";
 import { collaborativeText, TextBinding, type BoundText, type Text, type TextChange } from "./text-binding.js";
+import { joinTyping } from "./typing.js";
 
 export { collaborativeText, type Text };
 
@@ -75,6 +77,11 @@ export interface BindingOptions extends ContentOptions {
 export interface BoundEditor extends BoundText {
     /** Where to report suggestions, if the editor cannot show them. */
     readonly policy?: Policy | undefined;
+    /**
+     * Returns the range that must not change on the page while an input method has a draft there. Without this method, the
+     * editor itself must delay the changes.
+     */
+    draftRange?(): readonly [from: number, to: number];
     /** Is called first for every change of the text, also for the editor's own. */
     follow?(edits: readonly Edit[]): void;
     /** Shows {@link Binding.cursors} again. It is not called for edits, which move the cursors, too. */
@@ -98,8 +105,9 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
 }
 
 /** Connects an editor to a text. Beyond a {@link TextBinding}, it has cursors, suggestions and the user's rights. */
-export class Binding extends TextBinding {
+export class Binding extends TextBinding<EditorSteps> {
     declare protected readonly editor: BoundEditor;
+    readonly #container: EditedContainer | undefined;
     readonly #isReadOnly: () => boolean;
     readonly #cursors: Cursors | undefined;
     /* Only the cursors of a shared string follow the undo of another user. */
@@ -118,7 +126,8 @@ export class Binding extends TextBinding {
         const { container, session, user } = options;
         // It checks the options, so it comes before all listeners.
         const isReadOnly = readOnlyCheck(options, suggester);
-        super(options.text, editor, suggester, container);
+        super(options.text, editor, (text, own) => new EditorSteps(text, own, editor, suggester));
+        this.#container = container;
         this.#isReadOnly = isReadOnly;
         // A session has one text.
         const key = (options.text as { handle?: { url: string } }).handle?.url ?? "";
@@ -130,7 +139,7 @@ export class Binding extends TextBinding {
             }
         });
         if (suggester) {
-            const record = (step?: Adopted) => this.steps.adopt(step);
+            const record = (step?: Adopted) => this.steps.adopt(step, (again) => this.revert(again));
             suggester.editors.add(record);
             this.ends.push(() => suggester.editors.delete(record), () => (suggester.revertLatest = undefined));
         }
@@ -148,7 +157,7 @@ export class Binding extends TextBinding {
             for (const event of ["connected", "channelAttached"] as const) {
                 this.ends.push(container.on(event, () => this.#followRights()));
             }
-            this.ends.push(container.on("connectionStateChanged", () => this.batches.reset()));
+            this.ends.push(container.on("connectionStateChanged", () => (this.arrived = 0)));
         }
         this.listen("focusout", () => this.#caret?.forget());
         this.listen("pointerdown", () => this.#caret?.confirmed());
@@ -186,6 +195,24 @@ export class Binding extends TextBinding {
         } else {
             super.changed(edits, mayWait);
         }
+    }
+
+    /** With pending edits, a document catches up in short tasks, which would each end before a batch begins. */
+    protected override endArrivals(): void {
+        if (this.#container?.connectionState !== "catchingUp") {
+            super.endArrivals();
+        }
+    }
+
+    protected override addToBatch(edits: readonly Edit[]): void {
+        const last = this.delayed.at(-1);
+        const joined = last && joinTyping(last, edits);
+        this.delayed[this.delayed.length - (joined ? 1 : 0)] = joined ?? edits;
+    }
+
+    protected override endsDraft(edits: readonly Edit[]): boolean {
+        const draft = this.editor.draftRange?.();
+        return draft !== undefined && touches(edits, ...draft);
     }
 
     #checked<Edits extends readonly Edit[]>(edits: Edits): Edits {

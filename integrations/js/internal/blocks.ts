@@ -13,7 +13,7 @@ export const LINE_BREAK = "\u2028";
 export const MAX_DEPTH = 64;
 /** The prefix of the key that says that an attribute of a marker is null. As a value, null would remove the key. */
 export const NULL_PREFIX = "$null.";
-export const NO_ATTRIBUTES: Attributes = Object.freeze({});
+export const NO_ATTRIBUTES: Attributes = /* @__PURE__ */ Object.freeze({});
 
 /** Characters with the same attributes. */
 export interface Span {

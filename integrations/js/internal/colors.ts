@@ -1,5 +1,6 @@
 // The default colours of users. Each name has its own, and gets another one only while a connected user has the same.
 
+import { addListener, type Unsubscribe } from "../stores/store.js";
 import { hash } from "./hash.js";
 
 /** Other users get so many characters of a name. */
@@ -25,10 +26,7 @@ export const colorOf = (name: string): string => assigned.get(shortened(name)) ?
 /** Returns the colours of the names that do not have their own at present. */
 export const assignedColors = (): ReadonlyMap<string, string> => assigned;
 
-export function onColorsChanged(listener: () => void): () => void {
-    listeners.add(listener);
-    return () => void listeners.delete(listener);
-}
+export const onColorsChanged = (listener: () => void): Unsubscribe => addListener(listeners, listener);
 
 /** Sets the connected users of one of the page's documents, in the order in which they have connected. */
 export function setUsers(document: object, users: readonly UserNames[] | undefined): void {

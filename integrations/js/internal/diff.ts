@@ -1,6 +1,8 @@
 // Finds what two versions of a text have in common: first lines, then words, then characters. Replacing only the rest
 // leaves what others type meanwhile where they have typed it.
 
+import { longestAscending } from "./ascending.js";
+
 /** Some adjacent units. */
 interface Token {
     readonly key: string;
@@ -41,25 +43,8 @@ function anchors(before: readonly Token[], after: readonly Token[]): (readonly [
         tokens.forEach(({ key }, i) => indexes.set(key, indexes.has(key) ? -1 : i));
         return indexes;
     });
-    type Link = { readonly pair: readonly [number, number]; readonly previous: Link | undefined };
-    // For each length, the sequence that ends earliest.
-    const best: Link[] = [];
-    for (const [key, i] of old!) {
-        const j = next!.get(key) ?? -1;
-        if (i >= 0 && j >= 0) {
-            let [low, high] = [0, best.length];
-            while (low < high) {
-                const middle = (low + high) >> 1;
-                [low, high] = best[middle]!.pair[1] < j ? [middle + 1, high] : [low, middle];
-            }
-            best[low] = { pair: [i, j], previous: best[low - 1] };
-        }
-    }
-    const pairs = [];
-    for (let link = best.at(-1); link; link = link.previous) {
-        pairs.push(link.pair);
-    }
-    return pairs.toReversed();
+    const pairs = Array.from(old!, ([key, i]) => [i, next!.get(key) ?? -1] as const);
+    return longestAscending(pairs.filter(([i, j]) => i >= 0 && j >= 0), ([, j]) => j);
 }
 
 /**
@@ -67,7 +52,10 @@ function anchors(before: readonly Token[], after: readonly Token[]): (readonly [
  *
  * A unit is a character, or any other key for something that is not text. A key that ends with a line feed ends a line.
  */
-export function commonUnits(before: readonly string[], after: readonly string[]): Int32Array {
+export const commonUnits = (before: readonly string[], after: readonly string[]): Int32Array => commonWords(before, after, endsWord);
+
+/** Like {@link commonUnits}. Each unit is a word, unless a function tells where words end. */
+export function commonWords(before: readonly string[], after: readonly string[], isWordEnd: typeof endsWord = endsUnit): Int32Array {
     const origins = new Int32Array(after.length).fill(-1);
     const keep = (old: Token, { from, to }: Token) => {
         for (let j = from; j < to; j++) {
@@ -102,7 +90,7 @@ export function commonUnits(before: readonly string[], after: readonly string[])
     const oneByOne = (visit: Visit): Visit => (old, next) => old.slice(0, next.length).forEach((line, i) => visit([line], [next[i]!]));
 
     const characters = by(endsUnit, (old, next) => trim(old, next, by(endsLine, oneByOne(by(endsUnit, trim)))));
-    const words = by(endsWord, align(characters));
+    const words = by(isWordEnd, align(characters));
     const lines = align((old, next) => (old.length === next.length ? oneByOne(words) : words)(old, next));
     if (before.length > 0 && after.length > 0) {
         lines(divide(before, [{ from: 0, to: before.length }], endsLine), divide(after, [{ from: 0, to: after.length }], endsLine));

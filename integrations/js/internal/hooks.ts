@@ -30,6 +30,12 @@ export const isTreeNode = (value: unknown): boolean => typeof value === "object"
 
 export const placeOf = <Node extends object>(node: Node): Place<Node> => (node as Placed<Node>)[PLACE]();
 
+/** Returns a node and its ancestors, and nothing for another value. */
+export const lineageOf = (value: unknown): object[] => (isTreeNode(value) ? [value as object, ...lineageOf(placeOf(value as object).parent)] : []);
+
+/** Returns the root of a node's tree, or its ancestor that was removed. */
+export const topOf = (node: unknown): object => lineageOf(node).at(-1)!;
+
 /** Returns the function that adds a listener to a node, or undefined for another object. */
 export const nodeEventsOf = (source: object | undefined) => hookOf<(event: string, listener: () => void) => () => void>(source, "thalweg.on");
 

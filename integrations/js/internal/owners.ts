@@ -1,7 +1,7 @@
 // Finds the part of a document that a value belongs to.
 
 import type { SharedTree } from "../thalweg-tree.js";
-import { isTreeNode, placeOf } from "./hooks.js";
+import { isTreeNode, placeOf, topOf } from "./hooks.js";
 
 interface Structure {
     readonly id?: string;
@@ -11,7 +11,6 @@ interface Structure {
 
 /* A field can have the name "constructor". */
 const typeOf = (node: object) => (Object.getPrototypeOf(node) as { constructor: { identifier?: string } }).constructor.identifier;
-const topOf = (node: object): object => (placeOf(node).parent ? topOf(placeOf(node).parent!) : node);
 const structureOf = (value: Structure) => value.structure ?? value;
 
 /* Each view has its own objects for the nodes, so only their types can be compared. */

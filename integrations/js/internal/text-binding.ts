@@ -1,14 +1,19 @@
 // What editors and the text controls of forms share: input methods, batches of remote changes, undo and dragging.
 
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
-import { Batches } from "./batches.js";
 import type { Span } from "./blocks.js";
 import { Composition } from "./composition.js";
 import type { TextSelection } from "./cursors.js";
 import { guardDrop } from "./drops.js";
-import { touches, transformEdits, transformPosition } from "./edits.js";
-import type { Suggester } from "./suggested.js";
-import { UNDO_REFUSED, UndoSteps } from "./undo.js";
+import { transformEdits, transformPosition } from "./edits.js";
+import { invalidArgument } from "./errors.js";
+import { soon } from "./soon.js";
+import { UNDO_REFUSED, type UndoSteps } from "./undo.js";
+
+/* So many remote changes that arrive at once are shown one by one. Further ones are shown in batches. */
+const MAX_UNBATCHED = 50;
+/* Some plugins of ProseMirror need quadratic time in the steps of a transaction. */
+const MAX_BATCH = 100;
 
 /** A `SharedString`, a local-first `TextDocument`, or what their method `collaborative` returns. */
 export type Text = CollaborativeText | { collaborative(): CollaborativeText };
@@ -22,11 +27,6 @@ export interface BoundText {
     /** Shows in one update consecutive changes that did not come from {@link TextBinding.apply}: those of other users, the program, or undo. */
     changed(changes: readonly (readonly Edit[])[]): void;
     selection(): TextSelection | undefined;
-    /**
-     * Returns the range that must not change on the page while an input method has a draft there. Without this method, the
-     * editor itself must delay the changes.
-     */
-    draftRange?(): readonly [from: number, to: number];
     /** Moves the caret to where undo or redo has changed the text. */
     select(position: number): void;
 }
@@ -41,8 +41,7 @@ export interface TextChange {
 export function collaborativeText(text: Text): CollaborativeText {
     const found = typeof text === "object" && text !== null && "collaborative" in text ? text.collaborative() : text;
     if (typeof found?.holdRemote !== "function") {
-        throw Object.assign(new TypeError(`text must be a SharedString, a TextDocument or a CollaborativeText, was ${String(text)}`),
-            { code: "argument" });
+        throw invalidArgument(`text must be a SharedString, a TextDocument or a CollaborativeText, was ${String(text)}`);
     }
     return found;
 }
@@ -56,30 +55,33 @@ export function collaborativeText(text: Text): CollaborativeText {
  * If other users change a text while it is dragged, a drop outside its editor has no effect, and the user has to drag it again. For the
  * text of a bound input or textarea, no drop has an effect in that case.
  */
-export class TextBinding {
+export class TextBinding<Steps extends UndoSteps = UndoSteps> {
     readonly text: CollaborativeText;
-    protected readonly steps: UndoSteps;
-    protected readonly batches: Batches;
+    protected readonly steps: Steps;
     protected readonly composition: Composition;
     protected readonly ends: (() => void)[] = [];
     /** The changes that the text has and the editor lacks, because they would end a composition or are part of a batch. */
     protected delayed: (readonly Edit[])[] = [];
     /** Whether they include struck text, which stays before what the user types at its place. */
     protected striking = false;
-    /* Whether they are a batch. */
+    /** The remote changes since microtasks last ran, or since the document began to catch up. */
+    protected arrived = 0;
+    readonly #showBatchSoon = soon(() => {
+        this.endArrivals();
+        this.showBatch();
+    });
+    /* Whether the delayed changes are a batch, and how many it had before any were joined. */
     #batching = false;
+    #size = 0;
     /* A local-first text needs no batches, because a merge is one change. */
     readonly #isShared: boolean;
     #endDrag: (() => void) | undefined;
 
-    constructor(text: Text, protected readonly editor: BoundText, suggester?: Suggester, container?: { readonly connectionState?: string }) {
+    /** @param stepsOf receives the origin of the edits that can be undone */
+    constructor(text: Text, protected readonly editor: BoundText, stepsOf: (text: CollaborativeText, own: object) => Steps) {
         this.text = collaborativeText(text);
         this.#isShared = (text as { handle?: unknown }).handle !== undefined;
-        this.steps = new UndoSteps(this.text, this, editor, suggester, () => {
-            this.composition.reverted();
-            this.showDelayed();
-        });
-        this.batches = new Batches(container, () => this.showBatch());
+        this.steps = stepsOf(this.text, this);
         this.composition = new Composition(this.text, (event, listener) => this.listen(event, listener), () => this.showDelayed());
         this.ends.push(this.text.on("changed", (change) => this.follow(change)));
         this.listen("dragstart", (event) => (this.#endDrag = guardDrop(event, () => this.#selectedText(), editor.followsDrags ? editor.dom : undefined)));
@@ -89,8 +91,23 @@ export class TextBinding {
     protected follow({ edits, origin, local }: TextChange, isShown = origin === this): void {
         this.steps.follow(edits, origin, local);
         if (!isShown) {
-            this.changed(edits, !local && this.#isShared && this.batches.arrive());
+            this.changed(edits, !local && this.#isShared && this.#arrive());
         }
+    }
+
+    /* Counts a remote change, and returns whether it may wait for further ones. */
+    #arrive(): boolean {
+        this.#showBatchSoon();
+        return ++this.arrived > MAX_UNBATCHED;
+    }
+
+    /** Lets the next changes be shown one by one. */
+    protected endArrivals(): void {
+        this.arrived = 0;
+    }
+
+    protected addToBatch(edits: readonly Edit[]): void {
+        this.delayed.push(edits);
     }
 
     #selectedText(): string {
@@ -109,17 +126,23 @@ export class TextBinding {
 
     protected changed(edits: readonly Edit[], mayWait: boolean): void {
         this.#batching ||= mayWait && !this.composing && !this.delaying;
-        const draft = this.composition.hasDraft ? this.editor.draftRange?.() : undefined;
         if (this.#batching && mayWait) {
-            if (!this.batches.add(this.delayed, edits)) {
+            this.#size = this.delaying ? this.#size + 1 : 1;
+            this.addToBatch(edits);
+            if (this.#size >= MAX_BATCH) {
                 this.showBatch();
             }
-        } else if (this.#batching || this.delaying || draft && touches(edits, ...draft)) {
+        } else if (this.#batching || this.delaying || this.composition.hasDraft && this.endsDraft(edits)) {
             this.delayed.push(edits);
             this.showBatch();
         } else {
             this.editor.changed([edits]);
         }
+    }
+
+    /** Whether showing some edits would end a composition. In a control, any change of the value does. */
+    protected endsDraft(_edits: readonly Edit[]): boolean {
+        return true;
     }
 
     protected showDelayed(): void {
@@ -198,8 +221,15 @@ export class TextBinding {
         return this.canRedo && this.#revert(true);
     }
 
+    /** Brings the editor up to date, and reverts a step. */
+    protected revert(redo: boolean, select?: (position: number) => void): boolean {
+        this.composition.reverted();
+        this.showDelayed();
+        return this.steps.revert(redo, select);
+    }
+
     #revert(redo: boolean): boolean {
-        const changed = this.steps.revert(redo);
+        const changed = this.revert(redo, (position) => this.editor.select(position));
         const { dom } = this.editor;
         const view = (dom as Partial<Element>).ownerDocument?.defaultView;
         if (!changed && view) {

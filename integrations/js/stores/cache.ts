@@ -241,7 +241,7 @@ class Entry<T> implements Wanted {
         const { work } = this;
         const wasBusy = this.#busy;
         this.#left = true;
-        this.#busy = work?.needsDocument === true;
+        this.#busy = work?.pieces.some(({ needsDocument }) => needsDocument) === true;
         // A rejected edit is returned a moment after it has stopped being pending.
         if (this.#busy || wasBusy && !work?.closed) {
             this.#expireIn(UNUSED_MILLIS);

@@ -1,8 +1,8 @@
 // What a page knows about a form that a deployment has changed. The status reports it, and is loaded apart.
 
 import type { Container, RejectedEdit, UnsentEdit } from "../thalweg.js";
-import { displaysOf } from "./shown.js";
-import { all, type Unsubscribe } from "./store.js";
+import { marksOf } from "./shown.js";
+import { addListener, all, type Unsubscribe } from "./store.js";
 import { workOf } from "./work.js";
 
 /* The reason of the other members of `unsentEdits`: Container.java. */
@@ -39,7 +39,7 @@ export function watchMisfits(container: Container): Set<Listener> {
         known += added.length;
         if (edits.length > 0) {
             listeners.forEach((listener) => listener({ reason: MISFIT, key: "reasonMisfit", edits }));
-            misfits.set(container, [...misfitsOf(container), ...edits.filter((edit) => !displaysOf(container).shown(edit)?.withWork)]);
+            misfits.set(container, [...misfitsOf(container), ...edits.filter((edit) => !marksOf(container, edit)[0]?.withWork)]);
             // Like the edits of a replaced container, they can only be copied.
             const shown = misfitsOf(container).map((edit) => ({ ...edit, reason: MISFIT }));
             workOf(container).set(misfits, shown.length > 0 ? { kind: "replaced", edits: shown } : undefined);
@@ -54,6 +54,5 @@ export function watchMisfits(container: Container): Set<Listener> {
 
 /** Like `onRejectedEdit`, but also for such edits. */
 export function onFailedEdit(container: Container, listener: Listener): Unsubscribe {
-    const listeners = watchMisfits(container).add(listener);
-    return all(container.onRejectedEdit(listener), () => void listeners.delete(listener));
+    return all(addListener(watchMisfits(container), listener), container.onRejectedEdit(listener));
 }

@@ -2,7 +2,7 @@ import type { SharedTree, TreeNode } from "../thalweg-tree.js";
 import type { Container, ContainerSchema, Handle, ReturnedWork } from "../thalweg.js";
 import { storeOf, type Store } from "./store.js";
 import { isNode, TreeEdits } from "./tree-edits.js";
-import { workOf } from "./work.js";
+import { workOf, type DocumentWork } from "./work.js";
 
 /** What the edits of returned work have changed. */
 export interface Affected {
@@ -23,11 +23,22 @@ export interface Affected {
 
 const NONE: readonly never[] = Object.freeze([]);
 
+/** Counts the returned work of a document as unsaved. That is not done unasked, because the page must then dismiss it. */
+export function countReturned(work: DocumentWork): void {
+    if (!work.returned && work.container && !work.closed) {
+        work.returned = [];
+        work.container.watchReturnedWork((all) => {
+            work.returned = all;
+            work.changed();
+        });
+    }
+}
+
 /** Returns the store of the returned work that is not dismissed, oldest first. See `Container.watchReturnedWork`. */
 export function returnedWorkStore<S extends ContainerSchema>(container: Container<S>): Store<readonly ReturnedWork<S>[]> {
     let all: readonly ReturnedWork<S>[] = NONE;
     return storeOf((changed) => {
-        workOf(container).watchReturned();
+        countReturned(workOf(container));
         return container.watchReturnedWork((work) => {
             all = work.length > 0 ? work : NONE;
             changed();

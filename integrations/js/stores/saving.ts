@@ -25,7 +25,7 @@ export interface Request {
     readonly isLink?: boolean;
 }
 
-const isSending = (work: DocumentWork) => work.sending || !work.closed && displaysOf(work.link).forms?.willRepeat === true;
+const isSending = (work: DocumentWork) => work.sending || !work.closed && displaysOf(work.link).forms?.repetition.isDue === true;
 
 /** One wait, which all requests share that are made before its end. */
 class Wait {
@@ -160,7 +160,7 @@ export const isSentAnyway = (): boolean => current?.overruled === true;
 export function waitFor(request: Request, works: readonly DocumentWork[], watch: (listener: () => void) => Unsubscribe): Promise<boolean> | undefined {
     const documents = works.filter(isAwaited);
     const failed = documents.filter(({ link }) => displaysOf(link).forms?.finishTyping(request.source, request.target) === false).length > 0 && !request.isLink;
-    const marks = request.isLink ? [] : documents.flatMap(({ link }) => displaysOf(link).forms?.marks ?? []);
+    const marks = request.isLink ? [] : documents.flatMap(({ link }) => displaysOf(link).forms?.scripts.marked ?? []);
     if (!isRequestWaiting()) {
         if (!failed && marks.length === 0 && !documents.some(isSending)) {
             return undefined;

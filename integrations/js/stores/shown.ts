@@ -1,6 +1,6 @@
 // What forms and threads share with the elements for the status and the history, so that a page shows each problem once.
 
-import type { Problem } from "../forms/options.js";
+import type { Format, Problem } from "../forms/options.js";
 import type { RejectedEdit, UnsentEdit } from "../thalweg.js";
 import type { Kept } from "./kept.js";
 import type { Unsubscribe } from "./store.js";
@@ -64,17 +64,24 @@ export interface Forms {
         /** Ends the wait. With `return`, the user gets the value back. */
         end(work: WaitingWork, how: "write" | "discard" | "return"): void;
     };
-    /** Whether the device may have values of an earlier page that the forms have not taken over yet. */
-    readonly isRestoring: boolean;
+    /** `isRestoring` tells that the device may have values of an earlier page that the forms have not taken over yet. */
+    readonly unsaved: { readonly isRestoring: boolean };
     readonly outcomes: { on(listener: (outcome: Outcome) => void): Unsubscribe };
-    /** Whether a form will repeat rejected values when the service has decided on the pending edits. */
-    readonly willRepeat: boolean;
-    readonly marks: readonly Mark[];
-    /** Counts the values that scripts have set since the last look as unsaved. */
-    noteScriptedValues(): void;
+    /** `isDue` tells that a form will repeat rejected values when the service has decided on the pending edits. */
+    readonly repetition: { readonly isDue: boolean };
+    readonly scripts: {
+        readonly marked: readonly Mark[];
+        /** Counts the values that scripts have set since the last look as unsaved. */
+        check(): void;
+    };
+    /** Returns the controls of each binding of a field. Its name is its path without the indexes of rows, and empty for a text that is a part. */
+    controlsOf(part: string, name: string): readonly (readonly Element[])[];
+    unsavedFields(): readonly UnsavedField[];
+    /** Shows the returned values in a form unless the page has a status. */
+    showReturnedSoon(): void;
     /**
      * Writes the values that the user is typing. Returns false if one cannot be written, or was rejected before the user could see that.
-     * The `marks` do not count. The parameters are those of the request.
+     * The marked values of scripts do not count. The parameters are those of the request.
      */
     finishTyping(source?: Element, target?: Element): boolean;
     /** Returns the text of the option `describe`. */
@@ -88,51 +95,19 @@ const keyOf = ({ path, operation, reason }: UnsentEdit) =>
     JSON.stringify([path, reason, operation], (name, value: unknown) => (name === "pos1" || name === "pos2" ? undefined : value));
 
 class Displays {
-    readonly #edits = new Map<string, Shown[]>();
-    #statuses = 0;
-    /** Called when `hasStatus` may have changed. */
-    onStatus: (() => void) | undefined;
-    /** Returns the controls of each binding of a field. Its name is its path without the indexes of rows, and empty for a text that is a part. */
-    controlsOf: ((part: string, name: string) => readonly (readonly Element[])[]) | undefined;
-    unsavedFields: (() => readonly UnsavedField[]) | undefined;
+    /** By the keys of rejected edits. */
+    readonly edits = new Map<string, Shown[]>();
+    /** How many elements `thalweg-status` show the problems that belong to no control. */
+    statuses = 0;
     /** The fields and records that cannot show a value, because another release of the application stores it. */
     readonly otherFormats = new Set<object>();
+    /** Called when the controls of a field have got its stored value, with their text. */
+    onShown: ((field: object, text: string, slot: { readonly format?: Format | undefined; readonly get: () => unknown }) => void) | undefined;
     /** By the ids of texts. Each makes an editor keep the words that a rejection has just taken back, if it can. */
     readonly editors = new Map<string, () => WaitingWork | undefined>();
     forms: Forms | undefined;
     /** Oldest first. */
     readonly removedRows = new Set<RemovedRow>();
-
-    /** Whether an element `thalweg-status` shows the problems that belong to no control. */
-    get hasStatus(): boolean {
-        return this.#statuses > 0;
-    }
-
-    addStatus(): Unsubscribe {
-        this.#statuses++;
-        this.onStatus?.();
-        return () => {
-            this.#statuses--;
-            this.onStatus?.();
-        };
-    }
-
-    mark(edit: UnsentEdit, shown: Shown): void {
-        const key = keyOf(edit);
-        this.#edits.set(key, [...this.#edits.get(key) ?? [], shown]);
-        if (this.#edits.size > MAX_EDITS) {
-            this.#edits.delete(this.#edits.keys().next().value!);
-        }
-    }
-
-    shown(edit: UnsentEdit): Shown | undefined {
-        return this.#edits.size > 0 ? this.#edits.get(keyOf(edit))?.[0] : undefined;
-    }
-
-    /** Returns the mark of an edit and removes it, because an equal one can be rejected later without a control that shows it. */
-    take(edit: UnsentEdit): Shown | undefined {
-        return this.#edits.get(keyOf(edit))?.shift();
-    }
 }
 
 const displays = new WeakMap<object, Displays>();
@@ -145,5 +120,27 @@ export function displaysOf(document: object): Displays {
 
 /** Keeps `thalweg-status` from repeating a rejection. Call it in a listener of `onRejectedEdit`. */
 export function markShown(document: object, { edits }: Pick<RejectedEdit, "edits">, shown: Shown = { withWork: true }): void {
-    edits.forEach((edit) => displaysOf(document).mark(edit, shown));
+    const marks = displaysOf(document).edits;
+    for (const key of edits.map(keyOf)) {
+        marks.set(key, [...marks.get(key) ?? [], shown]);
+        if (marks.size > MAX_EDITS) {
+            marks.delete(marks.keys().next().value!);
+        }
+    }
+}
+
+/** Returns the marks of an edit, oldest first. An equal edit can be rejected later without a control, so the status takes each one out. */
+export function marksOf(document: object, edit: UnsentEdit): Shown[] {
+    const { edits } = displaysOf(document);
+    return edits.size > 0 ? edits.get(keyOf(edit)) ?? [] : [];
+}
+
+/** Counts a `thalweg-status` until the returned function is called. */
+export function addStatus(document: object): Unsubscribe {
+    const add = (count: number) => {
+        displaysOf(document).statuses += count;
+        displaysOf(document).forms?.showReturnedSoon();
+    };
+    add(1);
+    return () => add(-1);
 }

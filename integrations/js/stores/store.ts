@@ -17,6 +17,12 @@ export function all(...subscriptions: (Unsubscribe | undefined)[]): Unsubscribe 
     return () => subscriptions.forEach((unsubscribe) => unsubscribe?.());
 }
 
+/** Adds a listener to a set until the returned function is called. */
+export function addListener<T>(listeners: Set<T>, listener: T): Unsubscribe {
+    listeners.add(listener);
+    return () => void listeners.delete(listener);
+}
+
 /** Compares plain arrays and objects by their contents, and everything else, such as nodes, by identity. */
 export function same(one: unknown, other: unknown): boolean {
     if (Object.is(one, other)) {

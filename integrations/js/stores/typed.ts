@@ -1,6 +1,6 @@
 // What forms tell the status of a document. It is apart from them, so that a status needs no code of forms.
 
-import type { Unsubscribe } from "./store.js";
+import { addListener, type Unsubscribe } from "./store.js";
 
 /** Names the text that explains a returned value. Without one, its field was changed or removed. */
 export type Cause = "reasonEarlyInput" | "reasonPageEnded" | "reasonFormEnded" | "reasonOvertaken";
@@ -31,15 +31,14 @@ export class TypedValues {
 
     set(unsaved: boolean, returned: readonly ReturnedValue[]): void {
         if (unsaved !== this.unsaved || returned !== this.returned) {
-            [this.unsaved, this.returned] = [unsaved, returned];
+            this.unsaved = unsaved;
+            this.returned = returned;
             [...this.#listeners].forEach((listener) => listener());
         }
     }
 
     subscribe(listener: () => void): Unsubscribe {
-        const own = () => listener();
-        this.#listeners.add(own);
-        return () => void this.#listeners.delete(own);
+        return addListener(this.#listeners, () => listener());
     }
 }
 

@@ -2,6 +2,7 @@
 // question before leaving all ask here.
 
 import { setTracked, storagePrefixOf, storeHealthOf, storesOf, workHooksOf } from "../internal/hooks.js";
+import { soon } from "../internal/soon.js";
 import type { Session } from "../thalweg-local.js";
 import type { Container, ReturnedWork, UnsentEdit } from "../thalweg.js";
 import { addViewer, belongsTo, expectViewer, type Author } from "./authors.js";
@@ -10,7 +11,7 @@ import { piecesOf, type Piece } from "./pieces.js";
 import { isAwaited, isRequestWaiting, isSentAnyway, isSubmissionWaiting, waitFor } from "./saving.js";
 import { displaysOf } from "./shown.js";
 import type { LocalFirst, Status } from "./status.js";
-import { all, type Unsubscribe } from "./store.js";
+import { addListener, all, type Unsubscribe } from "./store.js";
 import { holdLinks, holdSubmissions } from "./submissions.js";
 import { typedValuesOf } from "./typed.js";
 
@@ -42,7 +43,6 @@ const works = new WeakMap<Link, DocumentWork>();
 const closings = new WeakMap<Link, NonNullable<Status["closed"]>>();
 const tracked = new Set<DocumentWork>();
 const listeners = new Set<() => void>();
-let scheduled = false;
 let endWarning: Unsubscribe | undefined;
 
 /** What the parts of this package know about the page. */
@@ -74,14 +74,16 @@ export class DocumentWork implements Author {
     client: object | undefined;
     /** Whether it was opened with a store. A session does not tell. */
     hasStore: boolean;
+    /** Its returned work, if the page watches that. */
+    returned: readonly ReturnedWork[] | undefined;
+    /** The edits that wait in the store because they cannot be sent, while the application has no listener for them. */
+    unsendable: ReturnedWork | undefined;
+    /** Whether the user has dismissed the edits that it had when it was closed. */
+    dismissed = false;
     readonly #items = new Map<object, Item>();
     #tokenProvider: object | undefined;
-    #returned: readonly ReturnedWork[] | undefined;
-    #unsendable: ReturnedWork | undefined;
     #views = 0;
     #ofHooks = false;
-    /* Whether the user has dismissed the edits that it had when it was closed. */
-    #dismissed = false;
     #superseded = false;
     #cleared = false;
     #untrack: Unsubscribe | undefined;
@@ -141,10 +143,10 @@ export class DocumentWork implements Author {
             error: status < 400 || isReplaced ? undefined : status,
             superseded: this.#superseded,
             cleared: this.#cleared,
-            dirty: this.link.dirty && !this.#dismissed,
+            dirty: this.link.dirty && !this.dismissed,
             uploading: this.uploading,
-            returned: (this.#returned?.length ?? 0) > 0,
-            unsendable: this.#unsendable !== undefined,
+            returned: (this.returned?.length ?? 0) > 0,
+            unsendable: this.unsendable !== undefined,
             replaced: this.items("replaced").length > 0,
             failedFiles: this.items("file").length > 0,
             typing: typedValuesOf(this.link).unsaved,
@@ -164,15 +166,6 @@ export class DocumentWork implements Author {
     /** Whether it has work that is saved without the user. */
     get sending(): boolean {
         return this.pieces.some(({ needsUser }) => !needsUser);
-    }
-
-    get needsDocument(): boolean {
-        return this.pieces.some(({ needsDocument }) => needsDocument);
-    }
-
-    /** The edits that wait in the store because they cannot be sent, while the application has no listener for them. */
-    get unsendable(): ReturnedWork | undefined {
-        return this.has("unsendable") ? this.#unsendable : undefined;
     }
 
     /**
@@ -204,13 +197,6 @@ export class DocumentWork implements Author {
         this.#items.forEach((item, key) => item.kind === kind && this.set(key, undefined));
     }
 
-    /** Stops counting the edits of the closed document, and deletes them from the tab. */
-    dismissEdits(): void {
-        void this.link.close({ discard: true });
-        this.#dismissed = true;
-        this.changed();
-    }
-
     /** Notes that the store has passed the work of the closed document on to another container or session. */
     supersede(): void {
         this.#superseded = true;
@@ -235,29 +221,6 @@ export class DocumentWork implements Author {
             remove();
             this.changed();
         };
-    }
-
-    /** Counts the returned work. That is not done unasked, because the page must then dismiss it. */
-    watchReturned(): void {
-        if (!this.#returned && this.container && !this.closed) {
-            this.#returned = [];
-            this.container.watchReturnedWork((all) => {
-                this.#returned = all;
-                this.changed();
-            });
-        }
-    }
-
-    /** Counts the edits that cannot be sent. Only `thalweg-status` shows them. */
-    watchUnsendable(): void {
-        workHooksOf(this.link)?.watchUnsendable((work) => {
-            const set = (next: ReturnedWork | undefined) => {
-                this.#unsendable = next;
-                this.changed();
-            };
-            // A closed container cannot delete anything from its store, which then returns the work to the next one.
-            set(work && { ...work, dismiss: () => (work.dismiss(), set(undefined)) });
-        });
     }
 
     /** Call it when the result of an item's function may have changed. */
@@ -346,20 +309,10 @@ export function provideClient(client: object): void {
 
 /** Adds a listener for changes of any document's work. It is called in a microtask, because an editor may be in the middle of an update. */
 export function watchPage(listener: () => void): Unsubscribe {
-    const own = () => listener();
-    listeners.add(own);
-    return () => void listeners.delete(own);
+    return addListener(listeners, () => listener());
 }
 
-export function pageChanged(): void {
-    if (!scheduled) {
-        scheduled = true;
-        queueMicrotask(() => {
-            scheduled = false;
-            [...listeners].forEach((listener) => listener());
-        });
-    }
-}
+export const pageChanged = soon(() => [...listeners].forEach((listener) => listener()));
 
 const ownWork = () => trackedWork().filter((work) => belongsTo(work));
 
@@ -398,7 +351,7 @@ export function whenSaved(): Promise<boolean> {
 
 /* Returns whether the browser must ask before the page ends. */
 function isAtRisk(agreed: boolean): boolean {
-    ownWork().forEach(({ link }) => displaysOf(link).forms?.noteScriptedValues());
+    ownWork().forEach(({ link }) => displaysOf(link).forms?.scripts.check());
     return isRequestWaiting() || ownWork().some((work) => work.atRisk(agreed && isAwaited(work) ? SENT_WITHOUT : []));
 }
 

@@ -1,12 +1,15 @@
 // Decides which documents a thalweg-status covers, and follows them.
 
+import { workHooksOf } from "../../internal/hooks.js";
 import { belongsTo } from "../../stores/authors.js";
 import type { WaitingDocument } from "../../stores/backlog.js";
 import { wantedDocuments, type Wanted } from "../../stores/cache.js";
 import { checkLeftWork } from "../../stores/logins.js";
+import { countReturned } from "../../stores/returned.js";
 import { statusStore, type Status } from "../../stores/status.js";
 import { all, type Store, type Unsubscribe } from "../../stores/store.js";
 import { page, pageChanged, trackedWork, watchPage, type DocumentWork } from "../../stores/work.js";
+import type { ReturnedWork } from "../../thalweg.js";
 import { problemsOf } from "./problems.js";
 
 /** A document with its present status. */
@@ -24,6 +27,16 @@ const CHECK_MILLIS = 2_000;
 
 const active = new Set<Documents>();
 let keys = 0;
+
+/* Only `thalweg-status` shows the edits that cannot be sent. */
+function countUnsendable(work: DocumentWork): void {
+    const set = (edits: ReturnedWork | undefined) => {
+        work.unsendable = edits;
+        work.changed();
+    };
+    // A closed container cannot delete anything from its store, which then returns the work to the next one.
+    workHooksOf(work.link)?.watchUnsendable((edits) => set(edits && { ...edits, dismiss: () => (edits.dismiss(), set(undefined)) }));
+}
 
 /** The documents of one element. Each document is covered by its own element, or else by the first one of its author. */
 export class Documents {
@@ -106,8 +119,8 @@ export class Documents {
             // Only the first listener receives the earlier rejections.
             const stop = all(work.container && problemsOf(work.container).subscribe(this.changed), store.subscribe(this.changed));
             this.#followed.set(work, { store, key: keys++, stop });
-            work.watchReturned();
-            work.watchUnsendable();
+            countReturned(work);
+            countUnsendable(work);
         }
     }
 }

@@ -207,7 +207,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
         if (failed) {
             return ["failed", texts.statusIncomplete];
         }
-        const checking = this.#documents.checking || displays?.forms?.isRestoring || others.some((each) => this.#documents.isUnchecked(each));
+        const checking = this.#documents.checking || displays?.forms?.unsaved.isRestoring || others.some((each) => this.#documents.isUnchecked(each));
         return connectionState === "connected" && !checking ? ["saved", texts.statusSaved] : ["connecting", texts.statusConnecting];
     }
 }

@@ -29,7 +29,7 @@ export function removalNotices(container: Container, texts: Messages): Notice[] 
 
 /** Returns the unsaved values of a document: those of forms with their labels, and all others. */
 export function unsavedWords(container: Container, texts: Messages): readonly [labelled: Words[], others: Words[]] {
-    const fields = displaysOf(container).unsavedFields?.() ?? [];
+    const fields = displaysOf(container).forms?.unsavedFields() ?? [];
     const labelled = fields.map(({ name, label = inWords(name), row, words }) => ({
         label: [titleOf(row), label].filter(Boolean).join(": "),
         text: words === true ? texts.valueYes : words === false ? texts.valueNo : words || "–",

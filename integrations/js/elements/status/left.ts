@@ -3,6 +3,7 @@
 import { isTemporary, type Wanted } from "../../stores/cache.js";
 import { outdatedForms } from "../../stores/outdated.js";
 import { fullQuota } from "../../stores/quota.js";
+import type { DocumentWork } from "../../stores/work.js";
 import type { Messages } from "../messages/index.js";
 import type { Covered, Waiting } from "./documents.js";
 import { removalNotices } from "./forms.js";
@@ -11,6 +12,13 @@ import { closedNotice, closingText, problemsOf, quotaNotice } from "./problems.j
 import { releaseNotices } from "./releases.js";
 import type { StatusProperties } from "./types.js";
 import { wordsOf } from "./words.js";
+
+/* Stops counting the edits of a closed document, and deletes them from the tab. */
+function dismissEdits(work: DocumentWork): void {
+    void work.link.close({ discard: true });
+    work.dismissed = true;
+    work.changed();
+}
 
 /** Returns the notices of a document. That of the element also explains why it is closed when no work is affected. */
 export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Messages, describe: StatusProperties["describe"]): Notice[] {
@@ -21,7 +29,7 @@ export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Mes
     const comments = work.items("comment").filter(({ lacksThread }) => lacksThread || !work.shown || work.closed || outdatedForms.has(work.link));
     return [
         // Edits that the store keeps are sent after the next login.
-        closed && !isMain ? { ...closed, reload: false, ...!closed.kept && { dismiss: () => work.dismissEdits() } } : closed || quotaNotice(status, texts),
+        closed && !isMain ? { ...closed, reload: false, ...!closed.kept && { dismiss: () => dismissEdits(work) } } : closed || quotaNotice(status, texts),
         ...container && (!work.closed || work.has("replaced")) ? releaseNotices(container, isMain && !work.closed, texts) : [],
         ...container && hasProblems ? problemsOf(container).notices(status, texts, describe) : [],
         ...container && !work.closed ? removalNotices(container, texts) : [],

@@ -5,7 +5,7 @@ import { originOf } from "../../internal/origin.js";
 import { INVALID_ROW, LATE_WRITE, violationsOf } from "../../internal/rejections.js";
 import { hasStore } from "../../stores/kept.js";
 import { outdatedForms } from "../../stores/outdated.js";
-import { displaysOf, type Shown } from "../../stores/shown.js";
+import { addStatus, displaysOf, marksOf, type Shown } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import type { ReturnedValue } from "../../stores/typed.js";
@@ -101,7 +101,7 @@ class Problems {
     subscribe(changed: () => void): Unsubscribe {
         const { container } = this;
         return all(
-            displaysOf(container).addStatus(),
+            addStatus(container),
             container.onRejectedEdit((rejected) => {
                 this.#arrived.push(rejected);
                 const { edits: _edits, field: _field, ...problem } = rejected;
@@ -122,7 +122,6 @@ class Problems {
     /** Records the rejections that have arrived, and deletes the returned work that is obsolete. Call it before `notices`. */
     update({ full, readOnly, dirty, connectionState, deferred }: Status): void {
         const { container } = this;
-        const displays = displaysOf(container);
         this.#uploadDismissed &&= full !== undefined;
         this.#suspended &&= connectionState === "disconnected" || connectionState === "connecting";
         this.#watchRelease(deferred !== undefined && reasonKeyOf(deferred) === "reasonEarlierRelease");
@@ -130,7 +129,7 @@ class Problems {
         this.#blocked = readOnly && dirty && connectionState !== "closed" && !("merge" in container)
             ? this.#blocked ?? { document: container, edits: container.unsentEdits } : undefined;
         // A late write is shown as returned work, unless a form takes that over.
-        const isUnshown = ({ edits, code }: RejectedEdit) => code !== LATE_WRITE && !edits.some((edit) => displays.shown(edit));
+        const isUnshown = ({ edits, code }: RejectedEdit) => code !== LATE_WRITE && !edits.some((edit) => marksOf(this.container, edit).length > 0);
         for (const rejected of this.#arrived.splice(0).filter(isUnshown)) {
             if (reasonKeyOf(rejected)) {
                 console.warn(`Thalweg: ${rejected.reason}`);
@@ -196,7 +195,7 @@ class Problems {
 
     #labelOf(path: string): string {
         const name = path.replaceAll(/\.\d+(?=\.)/g, "");
-        const [controls] = Object.keys(this.container.initialObjects).flatMap((part) => displaysOf(this.container).controlsOf?.(part, name) ?? []);
+        const [controls] = Object.keys(this.container.initialObjects).flatMap((part) => displaysOf(this.container).forms?.controlsOf(part, name) ?? []);
         return controls && originOf(controls).label || inWords(name);
     }
 
@@ -219,7 +218,7 @@ class Problems {
     /* A store has the edits that a replacement has left out, too, and also those of closed tabs. */
     #unsendable(replaced: Status["replaced"], texts: Messages): Notice | false {
         const work = workOf(this.container);
-        const stored = work.unsendable;
+        const stored = work.has("unsendable") ? work.unsendable : undefined;
         const shown = stored ?? (replaced && work.items("replaced").length > 0 ? { document: replaced.previous, edits: replaced.unsentEdits } : undefined);
         return shown !== undefined && {
             key: "replaced",
@@ -288,8 +287,7 @@ class Problems {
     /* Separates the edits whose values are back in their controls from the rest. */
     #split(work: ReturnedWork) {
         if (!inControls.has(work)) {
-            const displays = displaysOf(this.container);
-            const marks = work.edits.map((edit) => displays.take(edit));
+            const marks = work.edits.map((edit) => marksOf(this.container, edit).shift());
             inControls.set(work, { marks, rest: { document: work.document, edits: work.edits.filter((_, i) => !marks[i]?.withWork) } });
         }
         return inControls.get(work)!;

@@ -28,20 +28,25 @@ function moves({ addedNodes, removedNodes }: MutationRecord, element: Element): 
 export class Visit {
     readonly #observer = new MutationObserver((records) => this.#check(records));
     readonly #ended = new AbortController();
+    readonly #isInside: (other: HTMLElement | null | undefined) => boolean;
     /** Whether the control showed a popup, such as a list of suggestions, when the latest key was pressed. */
     expanded = false;
     /** The control, or its group. */
     readonly area: HTMLElement;
 
-    /** @param left is called once, when the user has left the control, with the element that gets the focus */
-    constructor(readonly element: HTMLElement, private readonly left: (next?: HTMLElement) => void) {
-        this.area = segmentsOf(element) ?? element;
+    /**
+     * @param left is called once, when the user has left the control, with the element that gets the focus
+     * @param groupOf is {@link segmentsOf} for the control of a component
+     */
+    constructor(readonly element: HTMLElement, private readonly left: (next?: HTMLElement) => void, groupOf?: typeof segmentsOf) {
+        this.area = groupOf?.(element) ?? element;
+        this.#isInside = (other) => groupOf?.(other) === this.area;
         // Some browsers take the focus from a moved element without an event.
         this.#observer.observe(element.getRootNode(), { subtree: true, childList: true });
         // The control's own listener may close the popup.
         element.addEventListener("keydown", () => (this.expanded = element.matches(EXPANDED)), { ...this.signalled, capture: true });
         this.area.addEventListener("focusout", ({ relatedTarget, isTrusted }) => {
-            if (segmentsOf(relatedTarget as HTMLElement | null) === this.area) {
+            if (this.#isInside(relatedTarget as HTMLElement | null)) {
                 return;
             }
             if (relatedTarget || !isTrusted) {
@@ -61,7 +66,7 @@ export class Visit {
     #check(records: readonly MutationRecord[], blurred = false): void {
         const { element } = this;
         // The element stays active while the user is in another window.
-        if (this.#ended.signal.aborted || isActive(element) || segmentsOf(activeElement(element.ownerDocument)) === this.area) {
+        if (this.#ended.signal.aborted || isActive(element) || this.#isInside(activeElement(element.ownerDocument))) {
             return;
         }
         if (!element.isConnected) {

@@ -54,7 +54,8 @@ export function warnOfReferences(row: Element): void {
                 .find(({ name, value }) => value === `#${id}` || REFERENCES.test(name) && value.split(/\s+/).includes(id));
             if (reference) {
                 warned.add(id);
-                console.warn(`Thalweg: each row repeats the id "${id}", so ${reference.name}="${reference.value}" refers to the first row. Only labels refer to their own.`);
+                console.warn(`Thalweg: each row repeats the id "${id}", so ${reference.name}="${reference.value}" refers to the first row. `
+                    + "Only labels refer to their own.");
             }
         }
     });

@@ -13,7 +13,8 @@ import { formModel } from "./widgets.js";
 
 /** Whether the browser may have filled in the values of an earlier visit of the page. */
 export function isRevisited(): boolean {
-    return ["reload", "back_forward"].includes((performance.getEntriesByType?.("navigation")[0] as PerformanceNavigationTiming | undefined)?.type ?? "");
+    const navigation = performance.getEntriesByType?.("navigation")[0] as PerformanceNavigationTiming | undefined;
+    return ["reload", "back_forward"].includes(navigation?.type ?? "");
 }
 
 /** Records the value to which an input is reset if it is hidden, because the attribute then follows each assignment. */

@@ -6,7 +6,6 @@ import { INVALID_ROW } from "../../internal/rejections.js";
 import { formProblem } from "../../internal/wording.js";
 import { displaysOf } from "../../stores/shown.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
-import { pageChanged } from "../../stores/work.js";
 import type { SharedString } from "../../thalweg-string.js";
 import type { Handle } from "../../thalweg.js";
 import { isBrowsing } from "../browser/browsing.js";
@@ -21,7 +20,7 @@ import { mergeWords } from "../model/merge.js";
 import { CHANGED, UNFINISHED } from "../model/problems.js";
 import { isNode, snapshot, withValue, type Slot } from "../model/sources.js";
 import {
-    choiceStates, chosenIn, editsDate, hasOtherFormat, isChoice, isDate, isFormatting, isList, isTyping, lacksOption, parse, parseChoice,
+    choiceStates, chosenIn, editsDate, isChoice, isDate, isFormatting, isList, isTyping, lacksOption, parse, parseChoice,
     parseText, setError, show, showChosen, textOf, type Control, type Parsed,
 } from "../model/values.js";
 import type { Answer, Problem } from "../options.js";
@@ -482,21 +481,12 @@ export class ControlField extends Field {
             if (this.#control.type === "select-one") {
                 selects.noteShown(this, this.text && stored);
             }
-            this.#checkFormat(slot);
+            displaysOf(this.scope.container).onShown?.(this, this.text, slot);
             // A listener can add the option for a new value.
             this.advance({ type: "shown", choices: choiceStates(controls), changed });
             this.#byKey = false;
             this.#announce(changed && !this.writing, this.text !== before);
             this.shown = this.text;
-        }
-    }
-
-    /* A release can change the type of a field without changing the schema of the tree, which has only strings for dates and enums. */
-    #checkFormat(slot: Slot): void {
-        const { otherFormats } = displaysOf(this.scope.container);
-        const isOther = this.text === "" && hasOtherFormat(slot) && this.#control.closest("thalweg-document") !== null;
-        if (isOther ? otherFormats.add(this) : otherFormats.delete(this)) {
-            pageChanged();
         }
     }
 

@@ -5,7 +5,7 @@ import { isSecret } from "../../internal/secrets.js";
 import type { Kept } from "../../stores/kept.js";
 import { noteLook } from "../browser/attention.js";
 import { isBrowsing, isBrowsingTo } from "../browser/browsing.js";
-import { currentEvent, isUserEvent, Visit } from "../browser/focus.js";
+import { currentEvent, isUserEvent, Visit, type segmentsOf } from "../browser/focus.js";
 import { undoOf } from "../browser/guards.js";
 import { keepingSelection } from "../browser/selection.js";
 import { keysIn } from "../browser/unreadable.js";
@@ -79,12 +79,6 @@ export abstract class Field extends FieldBase {
         return this.#state.entry.kind !== "stored";
     }
 
-    /** Whether the controls have the user's own text, which may be stored already. */
-    get showsInput(): boolean {
-        const { entry } = this.#state;
-        return entry.kind !== "stored" || entry.verbatim === true;
-    }
-
     /** Whether the value is written when the user has finished it. */
     get editing(): boolean {
         return isWritable(this.#state);
@@ -104,7 +98,7 @@ export abstract class Field extends FieldBase {
     }
 
     /** Call it when a control of the field has the focus. Returns the visit if it is a new one. */
-    protected enter(element: HTMLElement): Visit | undefined {
+    protected enter(element: HTMLElement, groupOf?: typeof segmentsOf): Visit | undefined {
         if (this.#visit?.element === element) {
             return undefined;
         }
@@ -117,7 +111,7 @@ export abstract class Field extends FieldBase {
             this.#visit = undefined;
             this.scope.page.focus(this, false);
             this.leave();
-        });
+        }, groupOf);
         this.scope.page.focus(this, true);
         if (isDoubt(this.question)) {
             this.#show();
@@ -587,7 +581,8 @@ export abstract class Field extends FieldBase {
 
     /** Takes over a value that was typed into another binding of the field, and returns whether it could. */
     resume({ text, problem, element, unreadable, seen = this.#state.seen }: Interrupted): boolean {
-        const lacksText = unreadable && !(unreadable.control.isConnected && (this.controls[0] ?? unreadable.control) === unreadable.control);
+        const control = unreadable?.control;
+        const lacksText = control && !(control.isConnected && (this.controls[0] ?? control) === control);
         if (this.typed || this.string !== undefined || lacksText) {
             return false;
         }

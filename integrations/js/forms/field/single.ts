@@ -1,6 +1,7 @@
 // One field for a control that a framework renders, such as those of component libraries.
 
 import { announce } from "../../internal/adapters.js";
+import { invalidArgument } from "../../internal/errors.js";
 import { activeElement, isActive } from "../../internal/focus.js";
 import { isObject, sameJson } from "../../internal/json.js";
 import { afterPress } from "../../internal/press.js";
@@ -19,7 +20,7 @@ import { editsDate, isDate, isTyping, parseValue, textOf, type Control, type Par
 import type { Answer, BoundField, FieldOptions } from "../options.js";
 import type { Group } from "../saving/group.js";
 import type { Interrupted } from "../saving/unsaved.js";
-import { checkOptions, invalidArgument, Scope } from "../scope.js";
+import { checkOptions, Scope } from "../scope.js";
 import { markThreads } from "../threads.js";
 import { Field } from "./field.js";
 import { offerOf } from "./proposals.js";
@@ -76,6 +77,12 @@ class ValueField extends Field {
 
     override get controls(): readonly Element[] {
         return this.element ? [segmentsOf(this.element) ?? this.element] : [];
+    }
+
+    /** Whether the component has the user's own text, which may be stored already. */
+    get showsInput(): boolean {
+        const { entry } = this.state;
+        return entry.kind !== "stored" || entry.verbatim === true;
     }
 
     override get place(): Element | undefined {
@@ -135,7 +142,7 @@ class ValueField extends Field {
     }
 
     protected override enter(element: HTMLElement): Visit | undefined {
-        const visit = super.enter(element);
+        const visit = super.enter(element, segmentsOf);
         if (visit) {
             guard(element);
             visit.area.addEventListener("keydown", (event) => this.keyPressed(event), visit.signalled);
@@ -406,7 +413,8 @@ export class SingleField extends Scope {
         }
         if (!this.#hasWarned && !field.isEcho(value)) {
             this.#hasWarned = true;
-            console.warn(`Thalweg ignores a value for "${this.#name}" that no user has entered. To store one, assign it to the node, or pass userOnly: false.`);
+            console.warn(`Thalweg ignores a value for "${this.#name}" that no user has entered. `
+                + "To store one, assign it to the node, or pass userOnly: false.");
         }
         return true;
     }
@@ -461,7 +469,8 @@ export class SingleField extends Scope {
     #subscribe(listener: () => void): () => void {
         if (this.#listeners.add(listener).size === 1) {
             if (!fits(this.source.slot(this.#name))) {
-                console.warn(`Thalweg cannot bind "${this.#name}" as a single field, because it has a node or a handle. Bind a SharedString with useInput.`);
+                console.warn(`Thalweg cannot bind "${this.#name}" as a single field, because it has a node or a handle. `
+                    + "Bind a SharedString with useInput.");
             }
             const field = this.#field = new ValueField(this, this.#name, () => [...this.#listeners].forEach((each) => each()));
             this.#unwatch = this.source.watch(this.#name, () => field.refresh());

@@ -1,9 +1,10 @@
 // Lets several users type in one input or textarea.
 
 import { cleanText } from "../../internal/blocks.js";
-import { transformPosition } from "../../internal/edits.js";
+import { consumed, transformPosition } from "../../internal/edits.js";
 import { isActive } from "../../internal/focus.js";
 import { TextBinding } from "../../internal/text-binding.js";
+import { UndoSteps } from "../../internal/undo.js";
 import type { Edit } from "../../thalweg-local.js";
 import type { SharedString } from "../../thalweg-string.js";
 import { directionOf } from "../browser/undo.js";
@@ -64,12 +65,10 @@ export class TextControl {
     ) {
         this.#binding = new TextBinding(text, {
             dom: control,
-            changed: (changes) => this.#held || changeValues([control], () => changes.forEach((edits) => this.#show(edits))),
+            changed: (changes) => this.#held || changeValues([control], () => this.#show(changes)),
             selection: () => ({ anchor: control.selectionStart ?? 0, head: control.selectionEnd ?? 0 }),
-            // Any change of the value ends a composition.
-            draftRange: () => [0, Infinity],
             select: (position) => control.setSelectionRange(position, position),
-        });
+        }, (collaborative, own) => new UndoSteps(collaborative, [own]));
         this.#load();
         const element: HTMLElement = control;
         const { signal } = this.#closed;
@@ -149,22 +148,26 @@ export class TextControl {
         }
     }
 
-    #show(edits: readonly Edit[]): void {
+    /* Each change of a control costs as much as its whole text, so a batch is one change. */
+    #show(changes: readonly (readonly Edit[])[]): void {
         const { control } = this;
-        const { selectionStart: start, selectionEnd: end, selectionDirection, scrollTop, scrollLeft } = control;
-        let position = 0;
-        for (const edit of edits) {
-            if (!("retain" in edit)) {
-                control.setRangeText("insert" in edit ? this.#visible(edit.insert) : "", position,
-                    position + ("delete" in edit ? edit.delete : 0));
-            }
-            position += "retain" in edit ? edit.retain : "insert" in edit ? edit.insert.length : 0;
+        const { value: before, selectionDirection, scrollTop, scrollLeft } = control;
+        let { value, selectionStart: start, selectionEnd: end } = control as TextElement & { selectionStart: number; selectionEnd: number };
+        for (const edits of changes) {
+            let position = 0;
+            value = edits.map((edit) => {
+                const passed = value.slice(position, position += consumed(edit));
+                return "retain" in edit ? passed : "insert" in edit ? this.#visible(edit.insert) : "";
+            }).join("") + value.slice(position);
+            start = transformPosition(start, edits, start < end);
+            end = transformPosition(end, edits, false);
         }
+        const common = commonEnds(before, value, value.length);
+        control.setRangeText(value.slice(common.start, value.length - common.end), common.start, before.length - common.end);
         this.#shown = control.value;
         // Safari gives the focus to a control whose selection is set.
-        if (control.matches(":focus") && start !== null && end !== null) {
-            control.setSelectionRange(transformPosition(start, edits, start < end), transformPosition(end, edits, false),
-                selectionDirection ?? undefined);
+        if (control.matches(":focus")) {
+            control.setSelectionRange(start, end, selectionDirection ?? undefined);
         }
         Object.assign(control, { scrollTop, scrollLeft });
     }

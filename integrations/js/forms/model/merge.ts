@@ -1,6 +1,6 @@
 // Compares and merges versions of a text by words.
 
-import { commonUnits } from "../../internal/diff.js";
+import { commonWords } from "../../internal/diff.js";
 
 /* An amount, a date or an address is one word, because a mixture of two would be a value that nobody has entered. */
 const UNIT = /[\p{L}\p{N}\p{M}]+(?:[.,:/'’@-][\p{L}\p{N}\p{M}]+)*|./gsu;
@@ -19,7 +19,7 @@ function changesOf(before: readonly string[], after: readonly string[]): Change[
     const changes: Change[] = [];
     let from = 0;
     let text = "";
-    for (const [index, to] of [...commonUnits(before, after), before.length].entries()) {
+    for (const [index, to] of [...commonWords(before, after), before.length].entries()) {
         if (to < 0) {
             text += after[index]!;
             continue;

@@ -1,6 +1,7 @@
 // Finds the value for the name of a control, in a tree or a map.
 
-import { asFormWrite, isTreeNode, placeOf, setCreates, type Placed } from "../../internal/hooks.js";
+import { invalidArgument } from "../../internal/errors.js";
+import { asFormWrite, isTreeNode, placeOf, setCreates, topOf, type Placed } from "../../internal/hooks.js";
 import { isObject } from "../../internal/json.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import { watch } from "../../stores/values.js";
@@ -304,11 +305,6 @@ function storedKeys(node: Node, name: string): string[] {
     });
 }
 
-function topOf(node: Node): Node {
-    const { parent } = placeOf(node);
-    return parent ? topOf(parent) : node;
-}
-
 /* The client returns such a write if it has missed another value, instead of letting the last one win. */
 const marked = (owner: object, slot: Slot | undefined): Slot | undefined =>
     slot && { ...slot, set: (value, entered) => asFormWrite(owner, () => slot.set(value, entered)) };
@@ -335,8 +331,7 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
     }
     const map = given as Keyed | undefined;
     if (typeof map?.get !== "function" || typeof map.set !== "function" || !("keys" in map) || !("on" in (map.structure ?? map))) {
-        throw Object.assign(new TypeError(`value must be an object or map node of a tree, or a map, was ${String(value)}`),
-            { code: "argument" });
+        throw invalidArgument(`value must be an object or map node of a tree, or a map, was ${String(value)}`);
     }
     const { id = "", path = "" } = map.structure ?? map;
     const keys = path.split("/").filter(Boolean);

@@ -19,16 +19,6 @@ const DATES = new Map<unknown, readonly [string, string]>([
     ["datetime", [`${DATE}T${TIME}`, "2030-12-31T23:59"]],
     ["instant", [String.raw`(${DATE}|10000-01-01)T${TIME}(Z|[+-]\d\d:\d\d)?`, "2030-12-31T23:59"]],
 ]);
-/* What tells the stored values of formats apart, whatever their range. */
-const SHAPES = new Map<Format, RegExp>([
-    ["date", /^[+-]?\d+-\d+-\d+$/],
-    ["month", /^[+-]?\d+-\d+$/],
-    ["time", /^\d+:[\d:.]+$/],
-    ["datetime", /T[\d:.]+$/],
-    ["instant", /T[\d:.]+[Z+-]/],
-    ["integer", /^-?\d+$/],
-    ["decimal", /^-?[\d.]+(E[+-]?\d+)?$/i],
-]);
 const DATE_CONTROLS = new Map<string, Format>([["date", "date"], ["month", "month"], ["time", "time"], ["datetime-local", "datetime"]]);
 
 const errors = new WeakMap<Control, string>();
@@ -117,7 +107,9 @@ function ungrouped(typed: string): string {
     return !mark || /^[+-]?\d+[.,]\d+$/.test(typed) ? typed : typed.replaceAll(mark, "");
 }
 
-function parseNumber(text: string, control: Control | undefined, type: string, format: Format | undefined, separator = separatorOf(control)): Parsed {
+function parseNumber(
+    text: string, control: Control | undefined, type: string, format: Format | undefined, separator = separatorOf(control),
+): Parsed {
     const typed = plainDigits(text);
     // The keypad of a phone may have only the other separator. Before three digits, that could also separate thousands.
     const [, whole, mark, digits] = /^([+-]?0*[1-9]\d*)([.,])(\d{3})$/.exec(typed) ?? [];
@@ -213,13 +205,6 @@ export function textFor(controls: readonly Control[], slot: Slot): string {
     }
     const { type, format } = kindOf(first, slot);
     return choiceFor(slot.get() ?? "", textsIn(controls), type, format) ?? textOf(first, slot);
-}
-
-/** Returns whether a stored value has another form than the page's schema declares, such as a time in a date. */
-export function hasOtherFormat({ format, get }: Slot): boolean {
-    const pattern = typeof format === "string" ? SHAPES.get(format) : undefined;
-    const fits = (text: string) => (Array.isArray(format) ? format.includes(text) : pattern?.test(text) ?? true);
-    return [get()].flat().some((value) => typeof value === "string" && !fits(value));
 }
 
 /** Returns whether a select has no option for a stored value that is not empty. */

@@ -1,7 +1,7 @@
 // Follows the lists of a document's forms, whichever code renders their rows: which rows have changed their place, and who has removed one.
 
 import { activeElement } from "../../internal/focus.js";
-import { isTreeNode, nodeEventsOf, placeOf } from "../../internal/hooks.js";
+import { isTreeNode, lineageOf, nodeEventsOf, placeOf, topOf } from "../../internal/hooks.js";
 import type { TreeChangeEvents } from "../../thalweg-tree.js";
 import type { Container } from "../../thalweg.js";
 import { isReachedByKey, isUnnoticed } from "../browser/attention.js";
@@ -16,9 +16,6 @@ interface Displacement {
     /** The element that had the focus then. */
     readonly from: Element | undefined;
 }
-
-/** Returns a node and its ancestors, and nothing for another value. */
-const lineageOf = (value: unknown): object[] => (isTreeNode(value) ? [value as object, ...lineageOf(placeOf(value as object).parent)] : []);
 
 const onChange = (node: object, listener: (change: Change) => void) => nodeEventsOf(node)!("nodeChanged", listener as () => void);
 
@@ -122,7 +119,7 @@ export class Lists {
 
     /** Returns whether an edit of this page has removed a node, or one of its ancestors. */
     isRemovedHere(node: unknown): boolean {
-        return this.#ownRemovals.has(lineageOf(node).at(-1)!);
+        return this.#ownRemovals.has(topOf(node));
     }
 
     /** Returns whether the service may have seen another row at the path of a node, when it decided on a pending edit. */

@@ -58,7 +58,9 @@ export class NewRow {
     #isFilled = false;
 
     /** @param submit is called for the Enter key */
-    constructor(private readonly form: Form, private readonly list: string, readonly element: HTMLElement, private readonly submit: () => void) {
+    constructor(
+        private readonly form: Form, private readonly list: string, readonly element: HTMLElement, private readonly submit: () => void,
+    ) {
         for (const type of ["input", "change"]) {
             element.addEventListener(type, () => this.#track(), this.#closed);
         }

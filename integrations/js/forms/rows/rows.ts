@@ -1,6 +1,7 @@
 // Repeats a template for the elements of an array node.
 
 import { acceptClick } from "../../internal/clicks.js";
+import { invalidArgument } from "../../internal/errors.js";
 import { activeElement, refocus } from "../../internal/focus.js";
 import { addLook } from "../../internal/look.js";
 import { inOrder } from "../../internal/order.js";
@@ -15,7 +16,6 @@ import { REMOVE_FOR_GOOD } from "../model/problems.js";
 import { identifierOf, isNode, rowContent, rowSlot } from "../model/sources.js";
 import { CONFIRMATION, isConfirmed } from "../saving/buttons.js";
 import type { Group } from "../saving/group.js";
-import { invalidArgument } from "../scope.js";
 import { AddedRow } from "./added-row.js";
 import { NewRow } from "./new-row.js";
 import { Removals } from "./removals.js";
@@ -298,7 +298,8 @@ export class Rows {
         return rowContent(list, (name) => {
             const slot = rowSlot(list, name, undefined);
             if (slot && !slot.empty && !slot.fixed && !["boolean", "array", "map"].includes(slot.type!)) {
-                throw new TypeError(`its rows require the field "${name}", so data-add needs controls in an element with data-new-row, or the option newRow`);
+                throw new TypeError(`its rows require the field "${name}", `
+                    + "so data-add needs controls in an element with data-new-row, or the option newRow");
             }
             return undefined;
         });

@@ -153,7 +153,7 @@ export class Decisions {
                 return markShown(container, rejected, { withWork: action.withWork, settled });
             }
             case "report":
-                return displaysOf(container).hasStatus ? undefined : page.report(problemOf(rejected));
+                return displaysOf(container).statuses > 0 ? undefined : page.report(problemOf(rejected));
         }
     }
 }

@@ -50,7 +50,8 @@ function warnIfUnbound({ target }: Event): void {
     const button = (target as Partial<Element>).closest?.(SAVE);
     if (button && isButton(button) && !bound.has(button)) {
         console.warn("Thalweg: this Save button is in no bound form, so it saves nothing, and no field waits for it. "
-            + "If a library renders its dialog outside thalweg-document, put another one with the same name around the dialog's form.", button);
+            + "If a library renders its dialog outside thalweg-document, "
+            + "put another one with the same name around the dialog's form.", button);
     }
 }
 
@@ -162,7 +163,8 @@ export class Group {
     #warnOfTexts(): void {
         for (const element of this.element.querySelectorAll("input, textarea, thalweg-editor")) {
             if ((element.localName === "thalweg-editor" || fieldOf(element)?.string !== undefined) && this.#has(element)) {
-                this.warn(`the text "${element.getAttribute("name") ?? element.getAttribute("text") ?? element.id}" is saved with each keystroke`);
+                const name = element.getAttribute("name") ?? element.getAttribute("text") ?? element.id;
+                this.warn(`the text "${name}" is saved with each keystroke`);
             }
         }
     }

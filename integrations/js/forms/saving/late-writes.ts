@@ -1,5 +1,6 @@
 // Asks about the late writes of an earlier page. This page has not made them, so only their returned work tells what they were.
 
+import { soon } from "../../internal/soon.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import type { SharedTree } from "../../thalweg-tree.js";
 import type { Container, ReturnedWork, UnsentEdit } from "../../thalweg.js";
@@ -36,7 +37,8 @@ export class LateWrites {
     #work: readonly ReturnedWork[] = [];
     /* The edits whose values are back in their controls. */
     readonly #returned = new Set<string>();
-    #isScheduled = false;
+    /** Gives the values to the fields that are bound by the end of this turn. */
+    readonly offerSoon = soon(() => this.#work.forEach((work) => this.#offer(work)));
 
     /**
      * @param fields the bound ones
@@ -54,17 +56,6 @@ export class LateWrites {
     /** Call it for the edits of this page that have returned to their controls. */
     note(edits: readonly UnsentEdit[]): void {
         edits.forEach((edit) => this.#returned.add(keyOf(edit)));
-    }
-
-    /** Gives the values to the fields that are bound by the end of this turn. */
-    offerSoon(): void {
-        if (this.#work.length > 0 && !this.#isScheduled) {
-            this.#isScheduled = true;
-            queueMicrotask(() => {
-                this.#isScheduled = false;
-                this.#work.forEach((work) => this.#offer(work));
-            });
-        }
     }
 
     #offer(work: ReturnedWork): void {

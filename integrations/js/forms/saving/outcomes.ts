@@ -1,13 +1,12 @@
 import type { Outcome } from "../../stores/shown.js";
-import type { Unsubscribe } from "../../stores/store.js";
+import { addListener, type Unsubscribe } from "../../stores/store.js";
 
 /** Tells those who wait for the edits of a container what has become of each rejection, before `synced()` rejects. */
 export class Outcomes {
     readonly #listeners = new Set<(outcome: Outcome) => void>();
 
     on(listener: (outcome: Outcome) => void): Unsubscribe {
-        this.#listeners.add(listener);
-        return () => void this.#listeners.delete(listener);
+        return addListener(this.#listeners, listener);
     }
 
     tell(outcome: Outcome): void {

@@ -71,7 +71,9 @@ export class Unsaved {
      * @param fields the bound ones
      * @param offerArrived is called when a group may have something to take back
      */
-    constructor(private readonly container: Container, private readonly fields: ReadonlySet<Field>, private readonly offerArrived: () => void) {
+    constructor(
+        private readonly container: Container, private readonly fields: ReadonlySet<Field>, private readonly offerArrived: () => void,
+    ) {
         this.#device = isDraft(container) ? undefined : new KeptValues(container);
     }
 

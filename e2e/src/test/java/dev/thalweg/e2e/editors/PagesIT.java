@@ -295,8 +295,7 @@ class PagesIT {
     void anUnsentCommentOfAWithdrawnDocumentIsShownAfterAReload() throws IOException {
         open("vue", "store=ada&userId=Ada");
         page.locator(".tiptap").pressSequentially("m1z");
-        page.keyboard().press("Shift+Home");
-        page.getByText("Add comment").click();
+        page.locator("thalweg-threads button:has-text('Add comment')").click();
         page.locator("thalweg-threads textarea").fill("m2z");
         awaitAuthors(Map.of("m1z", "Ada"));
         page.waitForFunction("!asks()");
