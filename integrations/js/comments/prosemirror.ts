@@ -1,6 +1,6 @@
 // Shows the threads of a text in ProseMirror, and adds one to the selection.
 
-import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
+import { Plugin, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { announce } from "../internal/adapters.js";
 import { addStyle } from "../internal/styles.js";
@@ -8,6 +8,7 @@ import { registerAdapter } from "../prosemirror/adapter.js";
 import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import { CompositionGuard } from "./composing.js";
+import { key, threadOf, threadsAt, type Highlights } from "./highlights.js";
 import type { CommentOptions, Comments, TextRange } from "./index.js";
 import { anchorsOf, INTERNAL_NOT_PRINTED, isWithdrawn } from "./shared.js";
 
@@ -16,7 +17,7 @@ export interface HighlightOptions {
     readonly comments: Comments;
     /** The internal threads of that text. The editor does not wait for a promise of them. */
     readonly internal?: Comments | PromiseLike<Comments | undefined> | undefined;
-    /** Is called when other open threads are at the selection, with the result of {@link threadsAt}. */
+    /** Is called when other open threads are at the selection, with their ids. The shortest one is first. */
     readonly onSelect?: ((threadIds: readonly string[]) => void) | undefined;
 }
 
@@ -25,19 +26,9 @@ export interface AddOptions extends CommentOptions {
     readonly internal?: boolean | undefined;
 }
 
-interface Highlights {
-    /** The option `comments`, followed by the internal ones once they have arrived. */
-    readonly sources: readonly Comments[];
-    readonly decorations: DecorationSet;
-}
-
-const key = new PluginKey<Highlights>("thalweg-comments");
-
 const colorOf = ({ internal }: Comments, opacity: number) =>
     `var(--thalweg-${internal ? "internal, rgb(150 90 255" : "comment, rgb(255 204 0"} / ${opacity}))`;
 const sourceOf = (sources: readonly Comments[], thread: string) => sources.findLast((each) => each.thread(thread)) ?? sources[0]!;
-
-const threadOf = (decoration: Decoration) => (decoration.spec as { thread: string }).thread;
 
 function editorRange(state: EditorState, range: TextRange): TextRange | undefined {
     const [from, to] = [toEditorPosition(state, range.from), toEditorPosition(state, range.to)];
@@ -196,12 +187,6 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
             };
         },
     });
-}
-
-/** Returns the ids of the open threads at a range of the editor, by default its selection. The shortest one is first. */
-export function threadsAt(state: EditorState, { from, to }: TextRange = state.selection): string[] {
-    const found = key.getState(state)?.decorations.find(from, to).filter((each) => from === to || each.from < to && from < each.to) ?? [];
-    return [...new Set(found.toSorted((one, other) => one.to - one.from - (other.to - other.from)).map(threadOf))];
 }
 
 /**

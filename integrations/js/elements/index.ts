@@ -16,7 +16,6 @@ import type { JsxProperties } from "./types.js";
 
 export { colorOf } from "../internal/colors.js";
 export { messages } from "./messages/index.js";
-export type { Messages } from "./messages/public.js";
 export { mentionPicker } from "./threads/tiptap.js";
 export type { FindUsers, ThreadsProperties } from "./threads/types.js";
 export type { Person } from "./types.js";

@@ -1,7 +1,7 @@
 // Shows the suggestions of a text in ProseMirror, and decides on those at the selection.
 
 import type { ResolvedPos } from "prosemirror-model";
-import { Plugin, PluginKey, Selection, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
+import { Plugin, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { DecorationSet, type Decoration, type EditorView } from "prosemirror-view";
 import type { TextRange } from "../comments/characters.js";
 import { announce } from "../internal/adapters.js";
@@ -11,7 +11,8 @@ import { registerAdapter } from "../prosemirror/adapter.js";
 import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import { changesOf } from "../prosemirror/spans.js";
-import { decorationsOf, type AuthorColors, type Spec } from "./decorations.js";
+import { decorationsOf, type AuthorColors } from "./decorations.js";
+import { key, specOf, suggestionsAt, type Highlights } from "./highlights.js";
 import type { Author, DecisionOptions, Suggestions } from "./index.js";
 import type { Runs } from "./runs.js";
 import { runsOf } from "./shared.js";
@@ -22,24 +23,15 @@ const COMPOSITION_END_MILLIS = 60;
 export interface HighlightOptions {
     /** Those of the text that the editor shows. */
     readonly suggestions: Suggestions;
-    /** Is called when other suggestions are at the selection, with the result of {@link suggestionsAt}. */
+    /** Is called when other suggestions are at the selection, with their ids. */
     readonly onSelect?: ((ids: readonly string[]) => void) | undefined;
     /** Returns the CSS colour of an author's highlights, which must not change. Without one, each kind of change has its colour. */
     readonly colorOf?: ((author: Author) => string | undefined) | undefined;
 }
 
-interface Highlights {
-    readonly suggestions: Suggestions;
-    readonly decorations: DecorationSet;
-    /** The range of the editor that transactions have changed, unless it is in `checked`. */
-    readonly changed: TextRange | undefined;
-}
-
-const key = new PluginKey<Highlights>("thalweg-suggestions");
 /* Most checks find nothing to correct, and a transaction only to record that would update the view. */
 const checked = new WeakSet<TextRange>();
 
-const specOf = (decoration: Decoration) => decoration.spec as Spec;
 const identity = (decoration: Decoration) => `${decoration.from} ${decoration.to} ${specOf(decoration).key}`;
 const unchecked = ({ changed }: Highlights) => (changed && !checked.has(changed) ? changed : undefined);
 const hull = (one: TextRange | undefined, from: number, to: number) => ({ from: Math.min(from, one?.from ?? from), to: Math.max(to, one?.to ?? to) });
@@ -177,15 +169,6 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
             };
         },
     });
-}
-
-/** Returns the ids of the suggestions that are highlighted at a range of the editor, by default its selection. */
-export function suggestionsAt(state: EditorState, range: TextRange = state.selection): string[] {
-    // Each selected cell is a range of its own.
-    const ranges = range instanceof Selection ? range.ranges.map(({ $from, $to }) => ({ from: $from.pos, to: $to.pos })) : [range];
-    const found = ranges.flatMap(({ from, to }) => key.getState(state)?.decorations.find(from, to)
-        .filter((each) => from === to || each.from === each.to || each.from < to && from < each.to) ?? []);
-    return [...new Set(found.toSorted((one, other) => one.from - other.from).map((each) => specOf(each).suggestion))];
 }
 
 function decision(accept: boolean, id: string | undefined, options: DecisionOptions | undefined): Command {

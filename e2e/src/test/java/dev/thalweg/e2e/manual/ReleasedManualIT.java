@@ -56,6 +56,12 @@ class ReleasedManualIT {
     }
 
     @Test
+    void theNpmPackageExportsOnlyWhatThisManualOrThePresentOneNeeds() throws IOException {
+        Samples.install("integrations/js");
+        ProcessCommand.of("node", "exports.test.mjs").folder(ROOT.resolve("e2e/module")).run();
+    }
+
+    @Test
     void theJavaProgramsOfThePages() throws IOException {
         for (DocumentedProgram program : DocumentedProgram.in(manual, "java")) {
             Files.writeString(folder.resolve(program.className() + ".java"), program.text());
