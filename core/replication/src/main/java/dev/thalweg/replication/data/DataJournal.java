@@ -34,17 +34,26 @@ final class DataJournal {
      *
      * When the stream has become much larger than the state, the whole state is appended and everything before it is
      * truncated. After a crash in between, the stream contains both.
+     *
+     * Until a run has reached another node, its records have the time of its start in the member `alone`. They are its own
+     * writes, which EarlyWrites needs again if the journal turns out to be an old backup. Any other record ends that series.
      */
     private static final int SPARE = 1000;
+    private static final String ALONE = "alone";
     private static final JsonLimits LIMITS = new JsonLimits(Message.MAX_DEPTH, JournalLimits.MAX_RECORD);
 
     private final JournalStream stream;
     private final Predicate<Key<?>> durable;
     private final Store store;
+    private final EarlyWrites earlyWrites;
+    /* The start of this run until it has reached another node. */
+    private @Nullable Double alone;
     private PruningRound currentRound = PruningRound.START;
     private Batch waiting = new Batch();
     private @Nullable Batch writing;
     private int storedKeys;
+    /* The number of early writes that the last rewrite has kept. */
+    private int early;
     private boolean closed;
 
     private static final class Batch {
@@ -74,10 +83,11 @@ final class DataJournal {
         void damaged(int version, String reason);
     }
 
-    DataJournal(Journal journal, String stream, Predicate<Key<?>> durable, Store store) {
+    DataJournal(Journal journal, String stream, Predicate<Key<?>> durable, Store store, EarlyWrites earlyWrites) {
         this.stream = new JournalStream(journal, stream);
         this.durable = durable;
         this.store = store;
+        this.earlyWrites = earlyWrites;
     }
 
     /**
@@ -95,15 +105,22 @@ final class DataJournal {
         }, recovered);
     }
 
-    private static void read(Map<String, DataType<?>> types, JournalEntry.Intact record, Recovery recovery) {
+    private void read(Map<String, DataType<?>> types, JournalEntry.Intact record, Recovery recovery) {
         try {
             JsonObject json = JsonCasts.object(PackedJson.decode(record.bytes(), LIMITS), "record");
+            if (!json.has(ALONE)) {
+                earlyWrites.forgetRecovered();
+            }
             if (json.has("horizon")) {
                 recovery.recovered(PruningRound.read(json.object("horizon")), json.optionalBool("reset", false),
                         json.optionalBool("joined", false));
             } else {
                 String tag = json.optionalString("h");
-                recovery.recovered(Entry.read(json, types), tag == null ? PruningRound.START.tag() : tag);
+                Entry<?> entry = Entry.read(json, types);
+                if (json.has(ALONE)) {
+                    earlyWrites.recovered(entry, json.number(ALONE));
+                }
+                recovery.recovered(entry, tag == null ? PruningRound.START.tag() : tag);
             }
         } catch (ProtocolException e) {
             recovery.damaged(record.version(), String.valueOf(e.getMessage()));
@@ -130,12 +147,14 @@ final class DataJournal {
     /** Records a later round that removed none of the local data. */
     void join(PruningRound next) {
         currentRound = next;
+        reachedOthers();
         waiting.horizons.add(JsonObject.of("horizon", next.toJson()).with("joined", JsonValue.of(true)));
     }
 
     /** Applies a pruning round to the pending changes and records it. */
     void prune(PruningRound next) {
         currentRound = next;
+        reachedOthers();
         waiting.horizons.add(JsonObject.of("horizon", next.toJson()));
         for (Map.Entry<String, Entry<?>> each : new ArrayList<>(waiting.entries.entrySet())) {
             Entry<?> pruned = next.prune(each.getValue());
@@ -151,16 +170,23 @@ final class DataJournal {
     /** Records that all earlier data was discarded. */
     void reset(PruningRound next) {
         currentRound = next;
+        reachedOthers();
         waiting.entries.clear();
         waiting.horizons.clear();
         waiting.horizons.add(JsonObject.of("horizon", next.toJson()).with("reset", JsonValue.of(true)));
         storedKeys = 0;
     }
 
-    /** Sets the round of the recovered data. */
-    void recovered(PruningRound current) {
+    /** Sets the round of the recovered data, and the time at which this run starts. */
+    void recovered(PruningRound current, double now) {
         currentRound = current;
+        alone = now;
         recount();
+    }
+
+    /** Records that later changes can come from other nodes. */
+    void reachedOthers() {
+        alone = null;
     }
 
     /** Adds a change, which the next {@link #sync} persists. */
@@ -216,7 +242,7 @@ final class DataJournal {
             bytes.add(CompactJson.encode(each));
         }
         for (Entry<?> entry : batch.entries.values()) {
-            bytes.add(record(entry));
+            bytes.add(record(entry, alone));
         }
         stream.append(bytes, new Outcome<>() {
             @Override
@@ -235,7 +261,7 @@ final class DataJournal {
                 writing = null;
                 waiting.horizons.addAll(0, batch.horizons);
                 for (String name : batch.entries.keySet()) {
-                    Entry<?> now = store.get(name);
+                    Entry<?> now = alone == null ? store.get(name) : batch.entries.get(name);
                     if (now != null) {
                         put(waiting.entries, now);
                     }
@@ -248,8 +274,9 @@ final class DataJournal {
         });
     }
 
-    private byte[] record(Entry<?> entry) {
-        JsonObject json = entry.toJson();
+    private byte[] record(Entry<?> entry, @Nullable Double started) {
+        JsonObject json = started == null ? entry.toJson()
+                : entry.toJson().with(ALONE, JsonValue.of(started.doubleValue()));
         return PackedJson.encode(currentRound.number == 0 ? json : json.with("h", JsonValue.of(currentRound.tag())));
     }
 
@@ -259,7 +286,7 @@ final class DataJournal {
         }
         if (!waiting.entries.isEmpty() || !waiting.horizons.isEmpty()) {
             write();
-        } else if (stream.records() > 2 * storedKeys + SPARE && !closed) {
+        } else if (stream.records() > 2 * (storedKeys + early) + SPARE && !closed) {
             rewrite();
         }
     }
@@ -273,8 +300,17 @@ final class DataJournal {
         }
         for (Entry<?> entry : store.all()) {
             if (durable.test(entry.key)) {
-                bytes.add(record(entry));
+                bytes.add(record(entry, null));
             }
+        }
+        early = 0;
+        if (alone != null) {
+            earlyWrites.forEach(alone, (write, started) -> {
+                if (durable.test(write.key)) {
+                    bytes.add(record(write, started));
+                    early++;
+                }
+            });
         }
         if (bytes.isEmpty()) {
             rewritten(batch);

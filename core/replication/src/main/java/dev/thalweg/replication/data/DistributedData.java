@@ -158,7 +158,7 @@ public final class DistributedData {
                 throw new IllegalArgumentException("two types are called " + type.name());
             }
         }
-        dataJournal = new DataJournal(with.journal, "data:" + self, with.durable, store);
+        dataJournal = new DataJournal(with.journal, "data:" + self, with.durable, store, earlyWrites);
         propagation = new DeltaPropagation(requester, with.options, with.timers, new NodeConnection());
         messages = new MemberMessages(with, this::received);
         pendingCalls = new PendingCalls(self, with.options.retryMillis(), with.timers, this::ask);
@@ -254,7 +254,7 @@ public final class DistributedData {
         @Override
         public void discarded(PruningRound next) {
             takeover.reset();
-            earlyWrites.repeat(next.members.contains(self));
+            earlyWrites.repeat(next, self);
         }
 
         @Override
@@ -270,6 +270,11 @@ public final class DistributedData {
         @Override
         public String replica() {
             return replica;
+        }
+
+        @Override
+        public double now() {
+            return with.timers.now();
         }
 
         @Override
@@ -300,7 +305,7 @@ public final class DistributedData {
     }
 
     private void start() {
-        dataJournal.recovered(pruningState.currentRound());
+        dataJournal.recovered(pruningState.currentRound(), with.timers.now());
         messages.listen();
         // The other nodes respond if this node has missed a pruning round.
         for (String node : with.membership.others(self)) {
@@ -592,7 +597,9 @@ public final class DistributedData {
         propagation.retain(with.membership.members()).forEach(messages::forget);
         antiEntropy.begin(with.membership.others(self));
         pruning.remind();
-        earlyWrites.forgetIfAgreed(with.membership.others(self));
+        if (earlyWrites.forgetIfAgreed(with.membership.others(self))) {
+            dataJournal.reachedOthers();
+        }
         takeover.run();
     }
 
@@ -606,6 +613,7 @@ public final class DistributedData {
             if (anyRound || pruningState.isSameRound(node, tag)) {
                 if (!anyRound) {
                     earlyWrites.agrees(node);
+                    dataJournal.reachedOthers();
                 }
                 handle(node, message);
                 takeover.run();

@@ -4,13 +4,16 @@ import dev.thalweg.platform.Outcome;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.ObjDoubleConsumer;
 
 /**
  * Keeps the writes of a run until all members are known to be in its pruning round. A node that was started from a backup may
- * have to discard its data before that, and then repeats them.
+ * have to discard its data before that, and then repeats them. So it does with those of earlier runs that reached no node.
  */
 final class EarlyWrites {
     private static final double READ_MILLIS = 10_000;
@@ -18,6 +21,8 @@ final class EarlyWrites {
     private final Store store;
     private final StoreCalls calls;
     private final Map<String, KeyWrites<?>> byKey = new HashMap<>();
+    /* The same for earlier runs, by the times at which they started, oldest first. */
+    private final Map<Double, Map<String, KeyWrites<?>>> earlier = new LinkedHashMap<>();
     /* The keys that wait for their epoch after a reset. */
     private final Map<String, KeyWrites<?>> unplaced = new HashMap<>();
     private final ArrayDeque<String> unread = new ArrayDeque<>();
@@ -32,11 +37,44 @@ final class EarlyWrites {
     /** Records a write of the application. */
     void add(Entry<?> write) {
         String name = write.key.name();
-        KeyWrites<?> writes = ended ? unplaced.get(name)
-                : byKey.computeIfAbsent(name, any -> new KeyWrites<>(write.key));
+        KeyWrites<?> writes = ended ? unplaced.get(name) : of(byKey, write);
         if (writes != null) {
             writes.add(write);
         }
+    }
+
+    /** Records a write that an earlier run has made before it reached another node. Called before it is in the store. */
+    void recovered(Entry<?> write, double started) {
+        KeyWrites<?> writes = of(earlier.computeIfAbsent(started, any -> new HashMap<>()), write);
+        Entry<?> before = store.get(write.key.name());
+        // One record can stand for a deletion and a later write.
+        if (before != null && before.state != null && before.epoch < write.epoch) {
+            writes.add(before.deletion());
+        }
+        writes.add(write);
+    }
+
+    /** Forgets the writes of the earlier runs so far, because one of these has reached another node. */
+    void forgetRecovered() {
+        earlier.clear();
+    }
+
+    /**
+     * Visits all writes, with the start of their runs.
+     *
+     * @param started that of this run
+     */
+    void forEach(double started, ObjDoubleConsumer<Entry<?>> visitor) {
+        earlier.forEach((time, run) -> visit(run, write -> visitor.accept(write, time)));
+        visit(byKey, write -> visitor.accept(write, started));
+    }
+
+    private static void visit(Map<String, KeyWrites<?>> run, Consumer<Entry<?>> visitor) {
+        run.values().forEach(writes -> writes.entries().forEach(visitor));
+    }
+
+    private static KeyWrites<?> of(Map<String, KeyWrites<?>> run, Entry<?> write) {
+        return run.computeIfAbsent(write.key.name(), any -> new KeyWrites<>(write.key));
     }
 
     /** Records that a member is in the same round. */
@@ -44,23 +82,29 @@ final class EarlyWrites {
         agreeing.add(node);
     }
 
-    /** Forgets the writes if all other members have been in the same round. */
-    void forgetIfAgreed(List<String> others) {
+    /** Forgets the writes if all other members have been in the same round, and returns whether they have. */
+    boolean forgetIfAgreed(List<String> others) {
         if (!ended && agreeing.containsAll(others)) {
             ended = true;
             byKey.clear();
+            earlier.clear();
         }
+        return ended;
     }
 
-    /**
-     * Repeats the writes after the store was emptied.
-     *
-     * @param member whether this node is a member of the new round. If not, the others may have pruned writes that they had
-     *               received, which would then count twice
-     */
-    void repeat(boolean member) {
-        if (!member && !agreeing.isEmpty()) {
+    /** Repeats the writes after the store of a node was emptied for a round. */
+    void repeat(PruningRound round, String self) {
+        // Without this node, the others may have pruned writes that they had received, which would then count twice.
+        if (!round.members.contains(self) && !agreeing.isEmpty()) {
             byKey.clear();
+        }
+        // The same holds for a backup whose last run has reached the others afterwards.
+        earlier.keySet().removeIf(started -> !round.precedes(self, started));
+        if (!earlier.isEmpty()) {
+            Map<String, KeyWrites<?>> all = new HashMap<>();
+            forEach(0, (write, started) -> of(all, write).add(write));
+            earlier.clear();
+            byKey.putAll(all);
         }
         agreeing.clear();
         boolean reading = !unread.isEmpty();

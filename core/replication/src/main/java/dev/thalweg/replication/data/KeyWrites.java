@@ -1,6 +1,8 @@
 package dev.thalweg.replication.data;
 
 import dev.thalweg.crdt.Lattice;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The local writes of a key since some moment, in a form that can be repeated in another epoch. */
@@ -24,6 +26,19 @@ final class KeyWrites<S extends Lattice<S>> {
         boolean continues = repeated || write.epoch == epoch;
         delta = state != null && delta != null && continues ? delta.join(state) : state;
         epoch = write.epoch;
+    }
+
+    /** Returns entries that have the same effect when they are added in their order. */
+    List<Entry<S>> entries() {
+        List<Entry<S>> entries = new ArrayList<>();
+        if (deletes) {
+            entries.add(Entry.living(key, Math.max(0, delta == null ? epoch - 1 : epoch - 2), key.type().bottom())
+                    .deletion());
+        }
+        if (delta != null) {
+            entries.add(Entry.living(key, epoch, delta));
+        }
+        return entries;
     }
 
     /** Returns whether there was no update since the last deletion. */

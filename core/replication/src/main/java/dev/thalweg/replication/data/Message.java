@@ -97,8 +97,11 @@ sealed interface Message {
      *
      * @param names   the keys to which the sender consents
      * @param replica the current replica id of the sender
+     * @param time    that of the sender's clock, or null from an earlier release
      */
-    record Consent(String requester, int number, List<String> names, String replica) implements Message {}
+    record Consent(String requester, int number, List<String> names, String replica, @Nullable JsonValue time)
+            implements
+            Message {}
 
     /** Contains the sender's latest pruning round. */
     record Pruned(PruningRound currentRound) implements Message {}
@@ -132,7 +135,8 @@ sealed interface Message {
             case Propose propose -> question(json.put("t", "propose"), propose.requester, propose.number)
                     .put("members", propose.members).put("cuts", propose.cuts).put("shares", propose.shares);
             case Consent consent -> question(json.put("t", "consent"), consent.requester, consent.number)
-                    .put("names", JsonArray.ofStrings(consent.names)).put("replica", consent.replica);
+                    .put("names", JsonArray.ofStrings(consent.names)).put("replica", consent.replica)
+                    .putIfPresent("time", consent.time);
             case Pruned pruned -> json.put("t", "pruned").put("horizon", pruned.currentRound.toJson());
         }
         return PackedJson.encode(json.build());
@@ -170,7 +174,7 @@ sealed interface Message {
             case "propose" -> new Propose(json.string("asker"), number(json), json.array("members"),
                     json.object("cuts"), json.object("shares"));
             case "consent" -> new Consent(json.string("asker"), number(json), json.array("names").strings(),
-                    json.string("replica"));
+                    json.string("replica"), json.get("time"));
             case "pruned" -> new Pruned(PruningRound.read(json.object("horizon")));
             default -> throw new ProtocolException("unknown message type: " + type);
         };

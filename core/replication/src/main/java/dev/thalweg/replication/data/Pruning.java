@@ -4,6 +4,7 @@ import dev.thalweg.crdt.Lattice;
 import dev.thalweg.crdt.Prunable;
 import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -56,6 +57,9 @@ final class Pruning {
         /** Returns the replica id of this node. */
         String replica();
 
+        /** Returns the time of this node's clock. */
+        double now();
+
         PruningRound currentRound();
 
         void send(String node, Message message);
@@ -71,6 +75,7 @@ final class Pruning {
         final Set<String> members;
         final Set<String> missing;
         final Message.Propose message;
+        final Map<String, JsonValue> times = new TreeMap<>();
         int age;
 
         Proposal(int number, Map<String, PruningRound.Cut> cuts, PruningRound after, Set<String> members,
@@ -126,6 +131,7 @@ final class Pruning {
                 new Message.Propose(requester, proposals, JsonArray.ofStrings(asked), PruningRound.cutsToJson(cuts),
                         shares.build()));
         open = made;
+        made.times.put(self, JsonValue.of(owner.now()));
         remind();
         decide(made);
     }
@@ -203,7 +209,8 @@ final class Pruning {
                 }
             }
         }
-        return new Message.Consent(proposal.requester(), proposal.number(), names, owner.replica());
+        return new Message.Consent(proposal.requester(), proposal.number(), names, owner.replica(),
+                JsonValue.of(owner.now()));
     }
 
     /** Processes the response to this node's proposal. */
@@ -212,6 +219,9 @@ final class Pruning {
         Proposal proposal = open;
         if (proposal == null || proposal.number != consent.number() || !proposal.missing.remove(node)) {
             return;
+        }
+        if (consent.time() instanceof JsonNumber time) {
+            proposal.times.put(node, time);
         }
         proposal.cuts.keySet().retainAll(new HashSet<>(consent.names()));
         decide(proposal);
@@ -224,7 +234,7 @@ final class Pruning {
         open = null;
         current.keySet().retainAll(owner.members());
         if (!proposal.cuts.isEmpty() && proposal.after.tag().equals(owner.currentRound().tag())) {
-            owner.advance(proposal.after.next(proposal.members, proposal.cuts));
+            owner.advance(proposal.after.next(proposal.members, proposal.cuts, JsonObject.of(proposal.times)));
         }
     }
 }

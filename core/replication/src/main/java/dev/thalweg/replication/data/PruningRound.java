@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -30,7 +31,7 @@ final class PruningRound {
      * new 0. A value that a node created without knowing of the round thus remains the later one.
      */
     /** The initial round of all nodes. */
-    static final PruningRound START = new PruningRound(0, "", "", Set.of(), Map.of());
+    static final PruningRound START = new PruningRound(0, "", "", Set.of(), Map.of(), JsonObject.EMPTY);
 
     private static final int ID_DIGITS = 16;
     private static final String UNKNOWN = "?";
@@ -42,6 +43,8 @@ final class PruningRound {
     /** The members that agreed to this round. */
     final Set<String> members;
     final Map<String, Cut> cuts;
+    /* When each member has agreed, by its own clock. Earlier releases leave these out, so the id does not cover them. */
+    private final JsonObject times;
 
     /**
      * The removed metadata of one key.
@@ -77,31 +80,40 @@ final class PruningRound {
         }
     }
 
-    private PruningRound(int number, String id, String before, Set<String> members, Map<String, Cut> cuts) {
+    private PruningRound(int number, String id, String before, Set<String> members, Map<String, Cut> cuts,
+            JsonObject times) {
         this.number = number;
         this.id = id;
         this.before = before;
         this.members = members;
         this.cuts = cuts;
+        this.times = times;
     }
 
     /**
      * Returns the next round.
      *
-     * @param agreed all members
+     * @param agreed   all members
+     * @param agreedAt the times of their consents
      */
-    PruningRound next(Set<String> agreed, Map<String, Cut> forgotten) {
+    PruningRound next(Set<String> agreed, Map<String, Cut> forgotten, JsonObject agreedAt) {
         JsonObject.Builder json = JsonObject.builder().put("before", id).put("members", JsonArray.ofStrings(agreed));
         Map<String, Cut> sorted = new TreeMap<>(forgotten);
         sorted.forEach((name, cut) -> json.put(name, cut.toJson()));
         return new PruningRound(number + 1, CanonicalJson.digest(json.build()).substring(0, ID_DIGITS), id, agreed,
-                sorted);
+                sorted, agreedAt);
+    }
+
+    /** Returns whether a run of a node has certainly started after this round, so that none of its writes is pruned. */
+    boolean precedes(String node, double started) {
+        return times.get(node) instanceof JsonNumber agreed && agreed.value() < started;
     }
 
     /** Returns a round of which only the tag is known. */
     static PruningRound at(String tag) throws ProtocolException {
         int dash = dash(tag);
-        return new PruningRound(number(tag, dash), tag.substring(dash + 1), UNKNOWN, Set.of(), Map.of());
+        return new PruningRound(number(tag, dash), tag.substring(dash + 1), UNKNOWN, Set.of(), Map.of(),
+                JsonObject.EMPTY);
     }
 
     /** Returns whether the whole round is known and can be sent to other nodes. */
@@ -171,10 +183,13 @@ final class PruningRound {
         return state instanceof Prunable<?> prunable ? (S) prunable.pruned(replicas) : state;
     }
 
-    /** {@code {"round":…,"id":…,"before":…,"members":[…],"cuts":{"<type>/<id>":[<epoch>,"<replica>",…],…}}}. */
+    /**
+     * {@code {"round":…,"id":…,"before":…,"members":[…],"cuts":{"<type>/<id>":[<epoch>,"<replica>",…],…},
+     * "times":{"<node>":…,…}}}.
+     */
     JsonObject toJson() {
         return JsonObject.builder().put("round", number).put("id", id).put("before", before)
-                .put("members", JsonArray.ofStrings(members)).put("cuts", cutsToJson(cuts)).build();
+                .put("members", JsonArray.ofStrings(members)).put("cuts", cutsToJson(cuts)).put("times", times).build();
     }
 
     static JsonObject cutsToJson(Map<String, Cut> cuts) {
@@ -194,6 +209,7 @@ final class PruningRound {
     static PruningRound read(JsonObject json) throws ProtocolException {
         return new PruningRound(json.integer("round", 1, Integer.MAX_VALUE - 1), json.string("id"),
                 json.string("before"),
-                new TreeSet<>(json.array("members").strings()), readCuts(json.object("cuts")));
+                new TreeSet<>(json.array("members").strings()), readCuts(json.object("cuts")),
+                Objects.requireNonNullElse(json.optionalObject("times"), JsonObject.EMPTY));
     }
 }

@@ -20,6 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes of the key-value store that start from a journal which lacks what the others have. */
 class RestartedStoreTest {
@@ -88,6 +90,48 @@ class RestartedStoreTest {
         add("c", VISITS, 10);
         restart("c");
         assertAllHave(VISITS, 1113.0);
+    }
+
+    /* Many writes make the node rewrite its journal. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 1500})
+    void itAlsoKeepsThoseOfEarlierRunsThatReachedNoNode(int writes) {
+        Key<PNCounter> gone = COUNTS.key("gone");
+        Key<PNCounter> renewed = COUNTS.key("renewed");
+        List.of(VISITS, gone, renewed).forEach(key -> add("c", key, 1));
+        network.run(100);
+        RecordingJournal backup = disks.get("c").backup();
+        pruneTwice();
+        network.cut(Set.of("c"));
+        start("c", backup).delete(gone);
+        nodes.get("c").delete(renewed);
+        add("c", renewed, 7);
+        for (int run = 0; run < 3; run++) {
+            for (int i = 0; i < writes; i++) {
+                add("c", VISITS, 10);
+            }
+            network.run(100);
+            restart("c");
+        }
+        add("c", VISITS, 100);
+        assertAllHave(VISITS, 103.0 + 30 * writes);
+        assertAllHave(gone, null);
+        assertAllHave(renewed, 7.0);
+    }
+
+    @Test
+    void theWritesInABackupCountOnceIfTheirRunHasReachedTheOthersLater() {
+        network.cut(Set.of("c"));
+        restart("c");
+        add("c", VISITS, 10);
+        RecordingJournal backup = disks.get("c").backup();
+        network.cut(Set.of());
+        pruneTwice();
+        network.cut(Set.of("c"));
+        start("c", backup);
+        add("c", VISITS, 100);
+        restart("c");
+        assertAllHave(VISITS, 112.0);
     }
 
     @Test
