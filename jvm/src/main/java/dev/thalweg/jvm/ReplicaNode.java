@@ -362,7 +362,7 @@ public final class ReplicaNode implements AutoCloseable {
      */
     public <C, E, S> CompletableFuture<Shared<ReplicatedEntity<C, E, S>>> entity(String id,
             EventSourced<C, E, S> behaviour) {
-        int length = Utf8.encode(id).length;
+        int length = Utf8.encode(Objects.requireNonNull(id, "the id of an entity must not be null")).length;
         if (length == 0 || length > EntityKind.MAX_ID) {
             throw new IllegalArgumentException("the id of an entity must have 1 to " + EntityKind.MAX_ID
                     + " bytes, this one has " + length);

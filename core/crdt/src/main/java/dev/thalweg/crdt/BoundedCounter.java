@@ -134,8 +134,11 @@ public final class BoundedCounter implements Lattice<BoundedCounter> {
 
     private double requireRights(String replica, double by) {
         if (!(by >= 0 && by <= rights(replica))) {
+            double others = counts.total() - rights(replica);
             throw new IllegalArgumentException(replica + " has the right to "
-                    + JsonValue.of(rights(replica)).toJson() + ", not to " + JsonValue.of(by).toJson());
+                    + JsonValue.of(rights(replica)).toJson() + ", not to " + JsonValue.of(by).toJson()
+                    + (by > 0 && others > 0 ? "; other replicas have the right to " + JsonValue.of(others).toJson()
+                            + ". A restarted node takes over its earlier rights when all members have answered" : ""));
         }
         return by;
     }

@@ -13,7 +13,7 @@ class BoundedCounterTest {
     @Test
     void decrementRequiresRights() {
         assertThatThrownBy(() -> ten.decrement("b", 1)).isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("b has the right to 0, not to 1");
+                .hasMessageContaining("b has the right to 0, not to 1; other replicas have the right to 10");
         BoundedCounter handed = ten.join(ten.transfer("a", "b", 6));
         assertThat(handed.rights("a")).isEqualTo(4);
         assertThat(handed.rights("b")).isEqualTo(6);

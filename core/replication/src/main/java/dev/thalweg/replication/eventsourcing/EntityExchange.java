@@ -195,10 +195,7 @@ final class EntityExchange<E, S> {
         if (history.seen().compare(base) == VersionVector.Order.BEFORE) {
             send(node, JOIN);
         } else if (!history.seen().covers(base) || !history.follows(base)) {
-            String reason = "it has events that cannot be merged, because their author lacked events that node " + node
-                    + " has deleted. See the manual on backups";
-            with.reports().refused(journal.name(), reason);
-            owner.fail(Failure.permanent(409, "entity " + with.id() + " is closed: " + reason));
+            owner.diverged(node, base);
         }
     }
 

@@ -22,6 +22,7 @@ import dev.thalweg.replication.Topics;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -436,7 +437,7 @@ public final class EntityKind<C, E, S> {
 
     private void requireValid(String id) {
         requireOpen();
-        String violation = entities.violation(id);
+        String violation = entities.violation(Objects.requireNonNull(id, "the id of an entity must not be null"));
         if (violation != null) {
             throw new IllegalArgumentException(violation);
         }

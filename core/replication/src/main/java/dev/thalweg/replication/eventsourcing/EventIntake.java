@@ -38,6 +38,9 @@ final class EventIntake<E, S> {
 
         /** Closes the entity. */
         void fail(Failure reason);
+
+        /** Returns the events that a node cannot merge, given those that it has deleted, and then closes the entity. */
+        void diverged(String node, VersionVector deleted);
     }
 
     private record Received<E>(E event, JsonObject record) {}

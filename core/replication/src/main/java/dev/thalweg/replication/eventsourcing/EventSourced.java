@@ -37,11 +37,22 @@ public interface EventSourced<C, E, S> {
 
     /**
      * Returns whether compaction deletes the events that all nodes have, which it does not by default. The events of a node
-     * that was restored from an older backup can then no longer be merged.
+     * that was restored from an older backup can then no longer be merged, and are {@link #returned}.
      */
     default boolean deletesEvents() {
         return false;
     }
+
+    /**
+     * Receives the events that this node has confirmed but others cannot merge, because they have {@linkplain #deletesEvents
+     * deleted} concurrent ones. Store them outside of the journal, and repeat their commands when the node runs with an empty
+     * one. The entity closes next. Each later opening with this journal ends with another call, in which an event has the
+     * same {@link EventEnvelope#dot}. Unlike the other methods, this one may have side effects.
+     *
+     * @param id     that of the entity
+     * @param events at least one, oldest first
+     */
+    default void returned(String id, List<EventEnvelope<E>> events) {}
 
     /** Encodes an event for the journal and for other nodes. */
     JsonValue writeEvent(E event);

@@ -41,6 +41,8 @@ final class History<E, S> {
     private int resolved;
     /* What the resolver has thrown for an added event. Events are still replicated, but there is no state. */
     private @Nullable RuntimeException unresolvable;
+    /* The event that is being applied, or for which that has thrown. */
+    private @Nullable HistoryEntry<E> applying;
 
     private record Group<S, E>(VersionVector before, int start, Resolution<S, E> resolution) {}
 
@@ -166,6 +168,13 @@ final class History<E, S> {
         return state;
     }
 
+    /** Returns a sentence that says where an exception of {@link #state} comes from. */
+    String describeFailure(RuntimeException thrown) {
+        return (applying == null ? "Resolving concurrent events"
+                : "Applying event " + applying.envelope.dot().counter() + " of " + applying.envelope.dot().replica())
+                + " has thrown " + thrown;
+    }
+
     private S stateBefore(int end) {
         if (unresolvable != null) {
             throw unresolvable;
@@ -177,7 +186,9 @@ final class History<E, S> {
         while (index < end) {
             HistoryEntry<E> entry = entries.get(index++);
             if (entry.applied) {
+                applying = entry;
                 state = entity.apply(state, entry.envelope.event());
+                applying = null;
             }
             if (index == endOf(group)) {
                 state = close(groups.get(group++), index, state);

@@ -254,9 +254,12 @@ final class KindLog {
         int count = count(offset);
         if (offset.equals(end)) {
             outcome.succeeded(new Page(List.of(), List.of(), end, false));
-        } else if (count >= 0 && count < count(first)) {
+        } else if (count < 0) {
+            outcome.failed(Failure.permanent(FOREIGN, "the offset " + JsonValue.of(offset).toJson()
+                    + " is malformed: it must be EntityKind.START, or come from an event or a page"));
+        } else if (count < count(first)) {
             outcome.failed(deleted());
-        } else if (count < 0 || count > version || count == count(first) && !offset.equals(first)) {
+        } else if (count > version || count == count(first) && !offset.equals(first)) {
             outcome.failed(foreign(offset));
         } else {
             new Reading(offset, maxItems, maxBytes, outcome).next(offset.equals(first) ? count : count - 1);

@@ -137,6 +137,11 @@ public final class ReplicatedEntity<C, E, S> {
             public void fail(Failure reason) {
                 ReplicatedEntity.this.fail(reason);
             }
+
+            @Override
+            public void diverged(String node, VersionVector deleted) {
+                ReplicatedEntity.this.diverged(node, deleted);
+            }
         };
         intake = new EventIntake<>(entity, with, journal, commands, owner);
         exchange = new EntityExchange<>(entity, with, journal, intake, missing, owner);
@@ -172,7 +177,8 @@ public final class ReplicatedEntity<C, E, S> {
             return journal.history().state();
         } catch (RuntimeException e) {
             Failure reason = Failure.permanent(500, "entity " + with.id + " is closed, because the application "
-                    + "cannot apply its events. They are kept for a release that can: " + e);
+                    + "cannot apply its events. They are kept for a release that can. "
+                    + journal.history().describeFailure(e));
             fail(reason);
             throw new IllegalStateException(reason.message(), e);
         }
@@ -299,8 +305,12 @@ public final class ReplicatedEntity<C, E, S> {
         }
         List<EventEnvelope<E>> created;
         List<JsonObject> records = new ArrayList<>();
+        String failing = "the command handler failed";
         try {
-            created = createEvents(state, List.copyOf(entity.handle(state, command)));
+            List<E> events = List.copyOf(entity.handle(state, command));
+            failing = "apply or the resolver failed for an event of this command in entity " + with.id;
+            created = createEvents(state, events);
+            failing = "writeEvent failed for an event of this command in entity " + with.id;
             for (EventEnvelope<E> event : created) {
                 records.add(EventEnvelope.write(event.with(entity.writeEvent(event.event()))));
             }
@@ -308,7 +318,7 @@ public final class ReplicatedEntity<C, E, S> {
             outcome.failed(Failure.permanent(400, String.valueOf(e.getMessage())));
             return;
         } catch (Throwable e) {
-            outcome.failed(Failure.permanent(500, "the command handler failed: " + e));
+            outcome.failed(Failure.permanent(500, failing + ": " + e));
             return;
         }
         for (JsonObject record : records) {
@@ -437,6 +447,41 @@ public final class ReplicatedEntity<C, E, S> {
             with.reports.refused(journal.name(), failure.message());
             fail(failure);
         }
+    }
+
+    /* This runs between two commands, so that none is confirmed after the events were read. */
+    private void diverged(String node, VersionVector deleted) {
+        UnmergedEvents<E> unmerged = new UnmergedEvents<>(entity, missing, with.messenger.self(), deleted);
+        commands.addFirst(done -> journal.whenDurable(Outcome.then(done, nothing -> unmerged.read(done))),
+                new Outcome<List<EventEnvelope<E>>>() {
+                    @Override
+                    public void succeeded(List<EventEnvelope<E>> events) {
+                        String result = events.size() + " of them are of this node";
+                        try {
+                            if (!events.isEmpty()) {
+                                entity.returned(with.id, List.copyOf(events));
+                                result += ", and were passed to EventSourced.returned";
+                            }
+                        } catch (RuntimeException e) {
+                            result += ", and EventSourced.returned has thrown " + e;
+                        }
+                        end(result);
+                    }
+
+                    @Override
+                    public void failed(Failure failure) {
+                        end("Those of this node cannot be read: " + failure.message());
+                    }
+
+                    private void end(String result) {
+                        if (!commands.isClosed()) {
+                            String reason = "it has events that cannot be merged, because their author lacked events "
+                                    + "that node " + node + " has deleted. " + result + ". See the manual on backups";
+                            with.reports.refused(journal.name(), reason);
+                            fail(Failure.permanent(409, "entity " + with.id + " is closed: " + reason));
+                        }
+                    }
+                });
     }
 
     /** Closes the entity, and tells its listeners why. */

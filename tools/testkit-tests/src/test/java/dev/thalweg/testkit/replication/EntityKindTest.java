@@ -171,6 +171,7 @@ class EntityKindTest {
         List<String> offsets = cluster.events("a").stream().map(StoredEvent::offset).toList();
         assertThat(cluster.page("b", offsets.get(1), 1).requireFailure().code()).isEqualTo(409);
         assertThat(cluster.page("a", "nonsense", 1).requireFailure().code()).isEqualTo(409);
+        assertThat(cluster.page("a", "nonsense", 1).requireFailure().message()).contains("\"nonsense\" is malformed");
 
         cluster.start("a", backup, false);
         assertThat(cluster.page("a", offsets.get(1), 9).get().events()).extracting(StoredEvent::event)
@@ -258,9 +259,18 @@ class EntityKindTest {
         write("b", "cart-1", "?");
         write("b", "cart-2", "x");
         cluster.heal();
-        assertThat(cluster.write("a", "cart-1", "y").requireFailure().message()).contains("cannot apply its events");
+        assertThat(cluster.write("a", "cart-1", "y").requireFailure().message()).contains("cannot apply its events")
+                .containsPattern("Applying event 1 of b#.* has thrown");
         assertAllHave("cart-2", "x");
         assertThat(cluster.events("a")).hasSize(3);
+    }
+
+    @Test
+    void errorsNameTheirCause() {
+        cluster.start();
+        assertThatThrownBy(() -> cluster.write("a", null, "x")).hasMessage("the id of an entity must not be null");
+        assertThat(cluster.write("a", "cart-1", "!").requireFailure().message())
+                .startsWith("apply or the resolver failed for an event of this command in entity cart-1");
     }
 
     @Test

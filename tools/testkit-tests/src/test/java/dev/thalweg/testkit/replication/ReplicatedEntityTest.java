@@ -294,7 +294,9 @@ class ReplicatedEntityTest {
         network.run(1000);
         RecordedOutcome<Integer> unlucky = new RecordedOutcome<>();
         a.get().command(14, unlucky);
-        assertEquals("the command handler failed: java.lang.UnsupportedOperationException: fourteen",
+        assertEquals(
+                "writeEvent failed for an event of this command in entity sum: "
+                        + "java.lang.UnsupportedOperationException: fourteen",
                 unlucky.requireFailure().message());
         a.get().command(5, new RecordedOutcome<>());
         assertEquals(5, open("a", disk).get().state());

@@ -26,6 +26,7 @@ class RestoredEntityTest {
 
     private final Map<String, ReplicatedEntity<String, String, String>> nodes = new HashMap<>();
     private final Map<String, String> closed = new HashMap<>();
+    private final List<String> returned = new ArrayList<>();
     private SimulatedNetwork network = new SimulatedNetwork(new Rng(1), new SimulatedNetwork.Faults(5, 0, 0));
     private List<String> compacting = List.of();
     private final Map<String, CheckedEntities> checked = new HashMap<>();
@@ -54,7 +55,7 @@ class RestoredEntityTest {
         SimulatedNetwork.Node node = network.start(name);
         closed.remove(name);
         EntityOptions options = new EntityOptions(100, 100_000, 100, compacting.contains(name) ? 2 : 100_000, 60_000);
-        ReplicatedEntity.open(new TextEntity(deletes),
+        ReplicatedEntity.open(new TextEntity(deletes, "\0", returned),
                 new ReplicatedEntity.Parameters("text", node, Membership.of(NODES), node,
                         node, journal.journal(), options, (from, what) -> {}),
                 checked.get(name),
@@ -179,8 +180,12 @@ class RestoredEntityTest {
         network.cut(Set.of("a"));
         network.run(3000);
         assertThat(nodes.get("b").state()).isEqualTo("12345x");
+        write("b", "y");
+        write("c", "z");
         heal();
         assertThat(closed).containsOnlyKeys("b", "c");
+        assertThat(returned).containsExactlyInAnyOrder("x", "y", "z");
+        assertThat(closed.get("c")).contains("2 of them are of this node, and were passed to EventSourced.returned");
 
         open("b", new RecordingJournal());
         open("c", new RecordingJournal());
@@ -283,6 +288,7 @@ class RestoredEntityTest {
             start(NODES.stream().filter(name -> rng.below(3) == 0).toArray(String[]::new));
             List<RecordingJournal> backups = new ArrayList<>();
             List<String> confirmed = new ArrayList<>();
+            returned.clear();
             for (int round = 0; round < 4 && closed.isEmpty(); round++) {
                 backups.add(disk.backup());
                 disk = rng.pick(backups).backup();
@@ -304,6 +310,8 @@ class RestoredEntityTest {
             List<String> states = NODES.stream().filter(name -> !closed.containsKey(name))
                     .map(name -> nodes.get(name).state()).distinct().toList();
             assertThat(states).as("seed %d", seed).hasSize(1);
+            assertThat(confirmed).as("seed %d", seed)
+                    .allMatch(text -> states.getFirst().contains(text) != returned.contains(text));
             if (closed.isEmpty() || compacting.isEmpty() || !deletes) {
                 assertThat(closed).as("seed %d", seed).isEmpty();
                 assertThat(states.getFirst()).as("seed %d", seed).contains(confirmed);

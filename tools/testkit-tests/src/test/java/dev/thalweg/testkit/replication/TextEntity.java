@@ -3,18 +3,32 @@ package dev.thalweg.testkit.replication;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.replication.eventsourcing.EventEnvelope;
 import dev.thalweg.replication.eventsourcing.EventSourced;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * An entity whose state depends on the order of its events: it appends texts. It cannot apply {@code !}, nor {@code ?} after
  * {@code #}.
  *
- * @param unknown a text that this release cannot decode as an event, nor as the start of a state
+ * @param unknown  a text that this release cannot decode as an event, nor as the start of a state
+ * @param returned receives the events that cannot be merged
  */
-record TextEntity(boolean deletesEvents, String unknown) implements EventSourced<String, String, String> {
+record TextEntity(boolean deletesEvents, String unknown, List<String> returned)
+        implements
+        EventSourced<String, String, String> {
+    TextEntity(boolean deletesEvents, String unknown) {
+        this(deletesEvents, unknown, new ArrayList<>());
+    }
+
     TextEntity(boolean deletesEvents) {
         this(deletesEvents, "\0");
+    }
+
+    @Override
+    public void returned(String id, List<EventEnvelope<String>> events) {
+        events.forEach(event -> returned.add(event.event()));
     }
 
     @Override
