@@ -49,7 +49,10 @@ final class DataStore {
     }
 
     void remove(Channel channel) {
-        channels.remove(channel.id());
+        // That of another client may have taken its place.
+        if (channels.get(channel.id()) == channel) {
+            channels.remove(channel.id());
+        }
     }
 
     /** Returns the content of its {@code .component}. */

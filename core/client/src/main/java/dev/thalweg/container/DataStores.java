@@ -106,7 +106,7 @@ final class DataStores implements PendingOp.Owner {
     }
 
     @Nullable
-    Channel of(SharedObject<?, ?> object) {
+    Channel of(@Nullable SharedObject<?, ?> object) {
         return byObject.get(object);
     }
 
@@ -410,7 +410,9 @@ final class DataStores implements PendingOp.Owner {
 
     private void attachChannel(DataStore store, JsonObject content, int sequenceNumber) throws ProtocolException {
         String id = content.string("id");
-        if (store.channel(id) != null) {
+        Channel existing = store.channel(id);
+        // A pending creation comes second. The service rejects it, and what refers to it is withdrawn with it.
+        if (existing != null && (existing.attachedAt() >= 0 || sequenceNumber < 0)) {
             throw new ProtocolException("channel /" + store.id() + "/" + id + " already exists");
         }
         Channel channel = load(store, id, AttachSnapshot.read(content.object("snapshot")), sequenceNumber);

@@ -223,7 +223,9 @@ final class LateEdits {
     }
 
     private @Nullable Channel channel(PendingOp.Edit edit) {
-        return container.stores.resolve(edit.owner().path());
+        // Another client can have taken the path of a pending creation.
+        Channel own = container.stores.of(edit.owner().object());
+        return own != null ? own : container.stores.resolve(edit.owner().path());
     }
 
     private static List<List<Object>> targets(@Nullable Channel channel, ChannelOperation operation) {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.container.internal.Mergeable;
+import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.fakes.RecordedOutcome;
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -122,21 +124,30 @@ class ChannelIdsTest {
     }
 
     @Test
-    void knownFailureAnIdThatAnotherClientTakesAtTheSameMomentCollides() {
-        Peer ada = rig.create();
+    void aStructureIsRejectedIfAnotherClientTakesItsIdAtTheSameMoment() {
+        Peer ada = rig.checked().create();
         Peer ben = rig.join();
         String first = create(ada.container);
         rig.service.settle();
         ben.container.stores.channelIds.last = first;
 
-        create(ben.container);
+        SharedMap his = ben.container.create(SharedMap.TYPE);
+        his.set("author", JsonValue.of("Ben"));
         ben.container.flush();
-        create(ada.container);
-        rig.service.settle();
+        SharedCounter hers = ada.container.create(SharedCounter.TYPE);
+        ada.container.flush();
+        hers.increment(1);
+        ada.gauges().set("notes", ada.container.handle(hers).toJson());
+        rig.service.advance(60_000);
 
-        assertThat(ids.get(2)).isEqualTo(ids.get(1));
-        assertThat(ada.events(ContainerEvent.OperationUnreadable.class)).singleElement().asString()
-                .contains("already exists");
+        assertThat(hers.id()).isEqualTo(his.id());
+        assertThat(ada.rejected).singleElement().satisfies(rejected -> assertThat(rejected.edits()).hasSize(3));
+        assertThat(ada.events(ContainerEvent.OperationUnreadable.class)).isEmpty();
+        for (Peer peer : List.of(ada, ben, rig.join())) {
+            assertThat(peer.get("notes")).isNull();
+            assertThat(root(peer.container).channel(his.id()).object().snapshot()).isEqualTo(his.snapshot());
+        }
+        assertThat(his.get("author")).isEqualTo(JsonValue.of("Ben"));
     }
 
     @Test
