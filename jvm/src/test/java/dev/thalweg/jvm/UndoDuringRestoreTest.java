@@ -2,6 +2,7 @@ package dev.thalweg.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.Segment;
@@ -22,7 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -317,6 +320,25 @@ class UndoDuringRestoreTest {
             stored.connect();
         }
         assertThat(read(Recipe::all)).isEqualTo(added);
+    }
+
+    @Test
+    void aStoredRedoOfAnIncrementReturnsIfARestoreDropsIt(@TempDir Path folder) {
+        try (ThalwegClient device = service.client("Noor")) {
+            SharedDocument<Recipe> stored = device.open(ID, Recipe.TYPE, folder).join();
+            edit(stored, recipe -> recipe.guests.increment(4));
+            stored.undo();
+            edit(paul, recipe -> recipe.guests.increment(1));
+            stored.disconnect();
+            assertThat(stored.redo()).isTrue();
+        }
+        restore(point);
+        SharedDocument<Recipe> reloaded = service.client("Noor").open(ID, Recipe.TYPE, folder).join();
+        CompletableFuture<UnsentEdit> returned = new CompletableFuture<>();
+        reloaded.onUnsentEdit(returned::complete);
+        assertThat(returned.orTimeout(10, TimeUnit.SECONDS).join().operation().toJson())
+                .contains("\"incrementAmount\":4");
+        assertThat(this.<Long>read(recipe -> recipe.guests.value())).isZero();
     }
 
     @Test

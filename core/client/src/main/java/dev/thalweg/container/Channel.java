@@ -11,6 +11,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.LazyChannelType;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.PostponingHost;
 import dev.thalweg.dds.internal.RemovingKernel;
@@ -127,9 +128,12 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         if (object != null) {
             object.driver().bind(this);
         }
-        repeating = ChannelDriver.positional(object) instanceof RepeatingKernel kernel ? kernel : null;
+        PositionalKernel positional = ChannelDriver.positional(object);
+        repeating = positional instanceof RepeatingKernel kernel ? kernel : null;
         if (repeating != null) {
             repeating.keepCancelledEdits(container.submissions::withhold);
+        } else if (positional != null) {
+            positional.onHiddenInsertion(container.submissions::hold);
         }
     }
 
@@ -406,7 +410,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     }
 
     private void add(PendingOp.Edit edit) {
-        undoing = undoing && pending > 0 || edit.undoes() > 0;
+        undoing = undoing && pending > 0 || edit.undoes() > 0 || edit.marks().value.has(Marks.AGAIN);
         if (pending++ == 0) {
             container.submissions.returns.deletions.edited(this);
         }
@@ -560,17 +564,17 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
 
     private void resubmit(SharedObject<?, ?> structure, PendingOp.Edit edit) {
         try {
+            UndoKernel<?> kernel = ChannelDriver.undoKernel(structure);
             if (repeating != null && repeating.encodesLate()) {
                 add(new PendingOp.Edit(this, repeating.resubmit(edit.operation()), edit.knownText(), edit.undoes(),
                         true, edit.marks()));
             } else {
-                UndoKernel<?> kernel = ChannelDriver.undoKernel(structure);
                 int undoes = kernel == null ? edit.undoes() : kernel.undoes(edit.operation(), edit.undoes());
                 kept = edit.marks();
                 ChannelDriver.currentEdit(structure).undoing(undoes,
                         () -> structure.driver().resubmit(edit.operation()));
             }
-            String refusal = repeating == null ? null : repeating.takeRefusal(edit.operation());
+            String refusal = kernel == null ? null : kernel.takeRefusal(edit.operation());
             if (refusal != null) {
                 container.submissions.refuse(UnsentEdit.of(edit, refusal));
             }

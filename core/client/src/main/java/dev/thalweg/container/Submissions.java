@@ -6,6 +6,7 @@ import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.ServiceConfiguration;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ final class Submissions implements BatchOrder {
     final List<UnsentEdit> refused = new ArrayList<>();
     /* Whether nothing is sent until the next resubmission. */
     private boolean withheld;
+    /* Whether new batches wait for the acknowledgement of those on their way. */
+    private boolean held;
     /** Whether a message is being acknowledged, whose later operations may become pending again. */
     boolean acknowledging;
     private boolean mayAwaitResult;
@@ -281,7 +284,7 @@ final class Submissions implements BatchOrder {
     /** Adds a batch to the pending ones, and sends it if there is a connection. */
     void transmit(PendingBatch batch) {
         pending.add(batch);
-        if (withheld || !container.connection.sends()) {
+        if (withheld || held || !container.connection.sends()) {
             container.connection.write();
         } else if (window.admits(batch)) {
             write(batch);
@@ -321,16 +324,30 @@ final class Submissions implements BatchOrder {
         }
         container.inbound.afterMessage(() -> {
             if (withheld && container.connection.sends()) {
-                container.connection.reconnect(Failure.temporary(0, "edits were concurrent to a change of a schema"),
-                        0);
+                container.connection.reconnect(Failure.temporary(0, "pending edits must be made again"), 0);
             }
         });
+    }
+
+    /** Sends no new batch until those on their way are acknowledged, see {@link PositionalKernel#onHiddenInsertion}. */
+    void hold() {
+        held = true;
+        container.inbound.afterMessage(this::endHold);
+    }
+
+    private void endHold() {
+        if (held && pending.inFlightOn() == null) {
+            held = false;
+            if (count() > 0) {
+                withhold();
+            }
+        }
     }
 
     /** Sends nothing until {@link #resume}, because the service has ignored all pending batches. */
     void pause() {
         pending.ignored();
-        if (withheld) {
+        if (withheld || held) {
             pending.needResubmission();
         }
         withheld = true;
@@ -378,6 +395,7 @@ final class Submissions implements BatchOrder {
     /** Resubmits all unacknowledged operations in order. */
     void resubmit() {
         withheld = false;
+        held = false;
         if (container.store != null) {
             container.store.resubmit();
         } else {
@@ -529,6 +547,9 @@ final class Submissions implements BatchOrder {
             container.connection.progress();
             window.acknowledged();
             writeWaiting();
+        }
+        if (held) {
+            container.inbound.afterMessage(this::endHold);
         }
         notifyIfSaved();
     }

@@ -6,6 +6,7 @@ import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
@@ -204,7 +205,8 @@ final class Withdrawing {
         boolean allocates = false;
         boolean late = false;
         for (PendingOp operation : first.operations) {
-            if (operation instanceof PendingOp.Edit edit && edit.owner().quarantine() == null) {
+            if (operation instanceof PendingOp.Edit edit && edit.owner().quarantine() == null
+                    && !(first.number == 0 && edit.owner().undoing)) {
                 late |= edit.owner().encodesLate();
                 note(operation);
             } else if (operation instanceof PendingOp.Allocate) {
@@ -278,6 +280,11 @@ final class Withdrawing {
                 return false;
             }
             if (channel != null && channel.withdrawal != null && operation instanceof PendingOp.Edit edit) {
+                // An undo stack corrects its undos. That of an earlier page is gone, and with it the right value.
+                if (stored == null && batch.number == 0 && edit.marks().value.has(Marks.AGAIN)
+                        && channel.withdrawal.repeatsRemoved(edit.operation())) {
+                    return false;
+                }
                 ChannelOperation again = channel.withdrawal.keep(indexes.get(i) - channel.from);
                 if (again == null) {
                     return false;

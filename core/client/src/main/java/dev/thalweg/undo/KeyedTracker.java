@@ -1,6 +1,9 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Marks;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import dev.thalweg.undo.WriteHistory.Write;
@@ -441,9 +444,14 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         PendingWrites writes = new PendingWrites(null);
         writes.left = left;
         writes.changes.add(new HistoryChange(history, redone, null, history.top));
+        JsonObject marks = ChannelDriver.marks(channel);
+        if (history.top.operation != null || history.top == history.untracked) {
+            var unused = ChannelDriver.mark(channel, marks.with(Marks.AGAIN, JsonValue.of(true)));
+        }
         try {
             perform(writes, () -> write(history.location, value));
         } finally {
+            var unused = ChannelDriver.mark(channel, marks);
             if (writes.operation == null) {
                 // The write was rejected, or its directory does not exist. Another attempt would fail as well.
                 history.pending--;

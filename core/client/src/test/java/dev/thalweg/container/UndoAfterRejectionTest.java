@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** After a rejection, undo and redo give the same states as in a document in which the edit was never made. */
 class UndoAfterRejectionTest {
@@ -196,6 +198,42 @@ class UndoAfterRejectionTest {
         assertThat(author.rig.operations()).asString().contains("undone").doesNotContain("refused");
         author.undo.redoOperation();
         assertThat(author.state()).isEqualTo(undone);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "0, true", "20, false"})
+    void anUndoFromAStoreReturnsIfItWouldSendTheRejectedValue(int laterEdits, boolean clears) {
+        Rig rig = new Rig();
+        RejectingFront front = new RejectingFront(rig);
+        Device device = new Device(rig, Rig.SCHEMA);
+        Device.Program page = device.open(true);
+        SharedMap gauges = page.container().object("gauges", SharedMap.TYPE);
+        gauges.set("weir", JsonValue.of("accepted"));
+        rig.service.advance(1_000);
+        page.container().disconnect();
+        UndoRedoStackManager undo = new UndoRedoStackManager(page.container());
+        undo.track(gauges);
+        page.container().runTransaction(() -> {
+            gauges.set("forbidden", JsonValue.of(true));
+            gauges.set("weir", JsonValue.of("refused"));
+            if (clears) {
+                gauges.clear();
+            }
+        });
+        page.container().runTransaction(() -> gauges.set("weir", JsonValue.of("undone")));
+        undo.undoOperation();
+        for (int i = 0; i < laterEdits; i++) {
+            page.container().runTransaction(() -> gauges.set("dam", JsonValue.of("later")));
+        }
+        page.store();
+        page.kill();
+
+        Device.Program reloaded = device.open(true);
+        rig.service.advance(20_000);
+        assertThat(front.rejections).isPositive();
+        assertThat(rig.join().get("weir")).isEqualTo(JsonValue.of("undone"));
+        assertThat(reloaded.rejected).singleElement()
+                .satisfies(rejected -> assertThat(rejected.edits()).hasSize(clears ? 4 : 3));
     }
 
     @Test

@@ -125,6 +125,11 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     }
 
     @Override
+    public @Nullable String takeRefusal(ChannelOperation operation) {
+        return undos != null && undos.takeReturned(operation) ? "a restore may have had the same effect" : null;
+    }
+
+    @Override
     @SuppressWarnings("ReferenceEquality")
     public @Nullable CounterOperation resubmit(CounterOperation operation) {
         return dropped.removeIf(each -> each == operation) ? null : operation;

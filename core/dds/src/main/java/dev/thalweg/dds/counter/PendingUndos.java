@@ -42,6 +42,7 @@ final class PendingUndos {
     private final Restores restores;
     private final CurrentEdit currentEdit;
     private final List<Undo> undos = new ArrayList<>(0);
+    private final List<Increment> returned = new ArrayList<>(0);
 
     PendingUndos(Restores restores, CurrentEdit currentEdit) {
         this.restores = restores;
@@ -115,8 +116,31 @@ final class PendingUndos {
     /** Removes and returns the increments whose effect another client has had. */
     List<Increment> takeNeedless() {
         List<Increment> needless = new ArrayList<>();
+        double uncertain = 0;
+        for (Undo undo : undos) {
+            uncertain += isUncertain(undo) ? undo.increment.amount() : 0;
+        }
+        for (Undo undo : undos) {
+            // Undos and redos that cancel out have lost nothing.
+            if (uncertain != 0 && isUncertain(undo)) {
+                returned.add(undo.increment);
+            }
+        }
         undos.removeIf(undo -> isNeedless(undo) && needless.add(undo.increment));
         return needless;
+    }
+
+    /** Returns, once, whether a needless increment goes back to its author. */
+    boolean takeReturned(ChannelOperation increment) {
+        return returned.removeIf(each -> each == increment);
+    }
+
+    /*
+     * A store does not tell whether a restore has also reverted earlier undos and redos of the same increment, in which
+     * case it may not have had the effect of this one.
+     */
+    private boolean isUncertain(Undo undo) {
+        return undo.reverted == null && !undo.withdrawn && !undo.repeated && isNeedless(undo);
     }
 
     private boolean isNeedless(Undo undo) {

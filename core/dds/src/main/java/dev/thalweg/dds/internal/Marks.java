@@ -9,6 +9,8 @@ public final class Marks {
     public static final String FORM = "form";
     /** A removal that was returned has been made again. */
     public static final String REPEATED = "repeated";
+    /** An undo or a redo writes the value of an edit that was still pending. */
+    public static final String AGAIN = "again";
     /** A link has computed the value: from an edit of the user with this id, or for {@code true} in a read-only column. */
     public static final String DERIVED = "derived";
     /** The code with which the operation is returned. Only stores have it. */

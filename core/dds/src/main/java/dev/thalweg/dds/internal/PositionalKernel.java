@@ -39,6 +39,12 @@ public interface PositionalKernel {
      */
     default void forgetEditsUntil(int sequenceNumber) {}
 
+    /**
+     * Sets what is called when a pending edit hides what another client has inserted. The others may not take that for
+     * hidden in this client's later operations, so these must wait for the acknowledgement, and be resubmitted then.
+     */
+    default void onHiddenInsertion(Runnable hidden) {}
+
     /** Begins to look for what has been deleted so far in later operations. Returns null if they cannot contain it. */
     default @Nullable RepeatedContent watchRepetitions() {
         return null;

@@ -3,7 +3,6 @@ package dev.thalweg.dds.internal;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.json.JsonValue;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The kernel of a DDS in which a concurrent operation can cancel an edit, as a schema change does in a tree. The edit
@@ -26,10 +25,6 @@ public interface RepeatingKernel extends PositionalKernel {
 
     /** Returns whether an acknowledged operation has had no effect, and must be resubmitted before all later ones. */
     boolean mustRepeat(ChannelOperation operation);
-
-    /** Returns, once, why the edit of a resubmitted operation could not be made again; otherwise null. */
-    @Nullable
-    String takeRefusal(ChannelOperation operation);
 
     /**
      * Sets the form in which another client has sent a restored operation. It is acknowledged next, and need not be the

@@ -31,6 +31,11 @@ public interface UndoKernel<E> {
         return previous;
     }
 
+    /** Returns, once, why the edit of a resubmitted operation could not be made again; otherwise null. */
+    default @Nullable String takeRefusal(ChannelOperation operation) {
+        return null;
+    }
+
     /** In a map, returns the value of a key without the pending writes. */
     default @Nullable JsonValue sequencedValue(String key) {
         return null;

@@ -88,6 +88,17 @@ public class Withdrawal<O extends ChannelOperation, E extends ChannelEvent> {
         return entry.kept;
     }
 
+    /** Returns whether an operation writes to a key or a cell what a removed one has left there. */
+    public final boolean repeatsRemoved(ChannelOperation write) {
+        for (O operation : removed) {
+            if (operation.equals(write)
+                    || operation instanceof KeyedOperation.Clear && write instanceof KeyedOperation.Delete) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Removes an operation. If it was kept, it must be the newest of those. */
     public final void remove(int index) {
         Entry<O, E> entry = entries.get(index);

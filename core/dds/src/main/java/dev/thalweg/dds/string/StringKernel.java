@@ -73,6 +73,7 @@ final class StringKernel
     private final int nodeCapacity;
     private @Nullable Sequence sequence;
     private @Nullable Intervals intervals;
+    private @Nullable Runnable hiddenInsertion;
 
     StringKernel() {
         this(Sequence.NODE_CAPACITY);
@@ -96,12 +97,22 @@ final class StringKernel
         Sequence built = new Sequence(events, nodeCapacity);
         built.rename = properties -> string != null && ChannelDriver.host(string) instanceof UserHost host
                 ? AuthorNames.inTags(properties, host.user()) : properties;
+        built.hiddenInsertion = () -> {
+            if (hiddenInsertion != null) {
+                hiddenInsertion.run();
+            }
+        };
         if (stored != null) {
             stored.addTo(built);
             stored = null;
         }
         sequence = built;
         return built;
+    }
+
+    @Override
+    public void onHiddenInsertion(Runnable hidden) {
+        hiddenInsertion = hidden;
     }
 
     Intervals intervals() {

@@ -48,6 +48,8 @@ public final class Sequence {
     public @Nullable Effects effects;
     /** Gives properties the present name of this client's user. It returns its argument if nothing changes. */
     public UnaryOperator<JsonObject> rename = properties -> properties;
+    /** Called when a pending obliterate hides the insertion of another client. */
+    public Runnable hiddenInsertion = () -> {};
     SequenceObserver observer;
     /** Whether the observer is not told of changes, because they cancel out. */
     boolean muted;
@@ -171,7 +173,10 @@ public final class Sequence {
             window.keep(left, sequenceNumber);
             if (!obliterations.isEmpty()) {
                 obliterateInserted(run, stamp);
-                obliterations.pendingAround(run, Integer.MAX_VALUE).forEach(around -> link(run, around));
+                for (Stamp around : obliterations.pendingAround(run, Integer.MAX_VALUE)) {
+                    link(run, around);
+                    hiddenInsertion.run();
+                }
                 RunTree.update(run, stamp);
             }
             if (run.shown > 0) {
