@@ -24,7 +24,9 @@ export function createClient(options) {
 /** Shows the text and the comments of a document, until the returned function is called. */
 export function showText(container, element, threads) {
     const editor = window.editor = new Editor({ element, extensions: [StarterKit.configure({ undoRedo: false }), Image,
-        Collaboration.configure({ text: container.initialObjects.text, container }), AttachedImages.configure({ container })] });
+        Collaboration.configure({ text: container.initialObjects.text, container }),
+        // Cleaning would remove the marks of the photos.
+        AttachedImages.configure({ container, prepare: (file) => file })] });
     threads.comments = new Comments({ container });
     window.container = container;
     return () => {

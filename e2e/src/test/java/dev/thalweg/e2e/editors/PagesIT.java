@@ -79,6 +79,7 @@ class PagesIT {
     void aFailedOpeningIsRepeatedOrExplained(String framework) throws IOException {
         open(framework, "");
         page.locator("[name=a]").fill("m1z");
+        page.keyboard().press("Enter");
         wiki.withdrawn.add("page-2");
         go("page-2");
         assertThat(status).containsText("It was deleted, or you no longer have access to it.");
