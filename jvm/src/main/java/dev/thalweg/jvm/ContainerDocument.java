@@ -3,6 +3,7 @@ package dev.thalweg.jvm;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ContainerRuntime;
 import dev.thalweg.container.Quorum;
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.ReturnedWork;
@@ -78,7 +79,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
         this.container = container;
         undo = type.recordEdits(container);
         this.stored = stored;
-        container.collectReturnedWork();
+        ContainerRuntime.of(container).collectReturnedWork();
         observe(container);
         if (stored != null) {
             stored.onFailure(this::reportStoreFailure);
@@ -106,7 +107,8 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
             }
         });
         Subscription unusedRejections = opened.onRejectedEdit(edit -> {
-            List<Outcome<@Nullable Void>> answers = takeWaiting(each -> each.isRejected(opened.batchOrder()));
+            List<Outcome<@Nullable Void>> answers = takeWaiting(
+                    each -> each.isRejected(ContainerRuntime.of(opened).batchOrder()));
             try {
                 reportRejected(edit, !answers.isEmpty());
             } finally {
@@ -258,7 +260,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
     @Nullable
     Failure unstoredLoss() {
         Failure loss = super.unstoredLoss();
-        return loss != null ? loss : container.takeUnreceivedWork();
+        return loss != null ? loss : ContainerRuntime.of(container).takeUnreceivedWork();
     }
 
     /* A container that is closed already has reported them. */
@@ -349,7 +351,8 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
     }
 
     private void saved(Waiting caller) {
-        Failure failure = caller.latest >= 0 && caller.caller.awaited() ? container.takeUnreceivedWork() : null;
+        Failure failure = caller.latest >= 0 && caller.caller.awaited()
+                ? ContainerRuntime.of(container).takeUnreceivedWork() : null;
         if (failure == null) {
             caller.answer.succeeded(null);
         } else {
@@ -384,7 +387,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
 
     @Override
     void whenSynced(Answer<@Nullable Void> asked) {
-        await(asked, container.batchOrder().latest());
+        await(asked, ContainerRuntime.of(container).batchOrder().latest());
     }
 
     @Override
@@ -397,10 +400,10 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
         if (container.dirty() && cannotSend()) {
             answer.failed(readOnlyFailure());
         } else if (container.dirty()) {
-            waiting.add(new Waiting(asked, answer, container.batchOrder(), latest));
+            waiting.add(new Waiting(asked, answer, ContainerRuntime.of(container).batchOrder(), latest));
             container.flush();
         } else {
-            saved(new Waiting(asked, answer, container.batchOrder(), latest));
+            saved(new Waiting(asked, answer, ContainerRuntime.of(container).batchOrder(), latest));
         }
     }
 

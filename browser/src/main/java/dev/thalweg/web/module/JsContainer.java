@@ -4,6 +4,7 @@ import dev.thalweg.container.AttachState;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ContainerRuntime;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.ServiceAudience;
 import dev.thalweg.container.SummaryReport;
@@ -77,7 +78,7 @@ public class JsContainer {
         this.container = container;
         this.platform = platform;
         this.typed = typed;
-        container.collectReturnedWork();
+        ContainerRuntime.of(container).collectReturnedWork();
         writes = new PendingWrites(container);
         changes = new DocumentChanges(platform.timers());
         unsent = new UnsentWork(this, container);

@@ -3,6 +3,7 @@ package dev.thalweg.web.module;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ContainerRuntime;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.dds.Listener;
@@ -52,19 +53,21 @@ final class PendingWrites {
         if (reports.failIfUnreceived(outcome)) {
             return;
         }
-        container.batchOrder().sendTyping();
-        int latest = container.batchOrder().latest();
+        ContainerRuntime.of(container).batchOrder().sendTyping();
+        int latest = ContainerRuntime.of(container).batchOrder().latest();
         boolean[] failed = {false};
         this.<Boolean>whilePermitted(done -> {
             Subscription rejections = rejected.add(edit -> {
-                if (container.batchOrder().rejected() <= latest && !failed[0] && !AbortOption.aborted(options)) {
+                if (ContainerRuntime.of(container).batchOrder().rejected() <= latest && !failed[0]
+                        && !AbortOption.aborted(options)) {
                     failed[0] = true;
                     reports.awaiting(done).failed(RejectedEdits.failure(edit));
                 }
             });
             until(() -> !container.dirty(), Outcome.then(done, synced -> {
                 rejections.cancel();
-                Failure unplaced = failed[0] || AbortOption.aborted(options) ? null : container.takeUnreceivedWork();
+                Failure unplaced = failed[0] || AbortOption.aborted(options) ? null
+                        : ContainerRuntime.of(container).takeUnreceivedWork();
                 if (unplaced == null) {
                     done.succeeded(true);
                 } else {
@@ -76,7 +79,7 @@ final class PendingWrites {
 
     /** Runs a task as soon as no edit can be sent any more, and at the latest after some milliseconds. */
     void awaitEdits(Timers timers, double millis, Runnable task) {
-        container.batchOrder().sendTyping();
+        ContainerRuntime.of(container).batchOrder().sendTyping();
         if (!container.attached() || !container.dirty() || areRefused()) {
             task.run();
             return;

@@ -2,6 +2,7 @@ package dev.thalweg.web.module;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ContainerRuntime;
 import dev.thalweg.platform.Subscription;
 import org.teavm.jso.JSObject;
 
@@ -26,9 +27,10 @@ final class TypingInterval {
         if (millis == 0) {
             return;
         }
-        container.batchOrder().setTypingInterval(millis);
+        ContainerRuntime.of(container).batchOrder().setTypingInterval(millis);
         Subscription page = PageEvents
-                .onVisibility((hidden, ending) -> container.batchOrder().setTypingInterval(hidden ? 0 : millis));
+                .onVisibility((hidden, ending) -> ContainerRuntime.of(container).batchOrder()
+                .setTypingInterval(hidden ? 0 : millis));
         Subscription unused = container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed) {
                 page.cancel();

@@ -3,6 +3,7 @@ package dev.thalweg.web.module;
 import dev.thalweg.container.AttachState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ContainerRuntime;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -66,7 +67,7 @@ final class UnsentWork {
                     + " was closed with edits that the service has not acknowledged");
         }
         Failure rejection = listeners.returned.isFollowed() ? null : listeners.rejections.takeUnreceived();
-        return rejection != null ? rejection : container.takeUnreceivedWork();
+        return rejection != null ? rejection : ContainerRuntime.of(container).takeUnreceivedWork();
     }
 
     private boolean hasPendingEdits() {

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Creates the document of a detached container at the service. */
 final class Attaching {
-    private final Container container;
+    private final ContainerRuntime container;
     /* The first summary, from the first attempt until one has succeeded. */
     private SummaryNode.@Nullable Tree summary;
     private boolean creating;
 
-    Attaching(Container container) {
+    Attaching(ContainerRuntime container) {
         this.container = container;
     }
 

@@ -233,7 +233,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
 
     /** Fails the pending uploads if the client has caught up and may not write. They might otherwise never end. */
     void failIfReadOnly() {
-        Container container = submissions.container;
+        ContainerRuntime container = submissions.container;
         if (container.readOnly() && container.connectionState() == ConnectionState.CONNECTED) {
             failAll(Failure.permanent(403, "the document has become read-only during the upload"));
         }

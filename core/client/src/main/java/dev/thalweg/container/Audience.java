@@ -1,11 +1,6 @@
 package dev.thalweg.container;
 
 import dev.thalweg.protocol.Client;
-import dev.thalweg.protocol.Connected;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,49 +8,10 @@ import org.jspecify.annotations.Nullable;
  * The connected clients, including read-only ones. It is updated by the initial list from the service, its signals, and
  * sequenced joins and leaves. While the container is disconnected, it does not change.
  */
-public final class Audience {
-    private final Events events;
-    private final Map<String, Client> members = new LinkedHashMap<>();
-
-    Audience(Events events) {
-        this.events = events;
-    }
-
+public interface Audience {
     /** Returns a read-only view of all clients by client id, in the order in which they were added. */
-    public Map<String, Client> members() {
-        return Collections.unmodifiableMap(members);
-    }
+    Map<String, Client> members();
 
     /** Returns a client by its id, or null if it is unknown. */
-    public @Nullable Client member(String clientId) {
-        return members.get(clientId);
-    }
-
-    /** Replaces the members by the initial list of a new connection. */
-    void reset(List<Connected.Member> present, String clientId, Client self) {
-        Map<String, Client> now = new LinkedHashMap<>();
-        for (Connected.Member member : present) {
-            now.put(member.clientId(), member.client());
-        }
-        now.put(clientId, self);
-        for (String known : new ArrayList<>(members.keySet())) {
-            if (!now.containsKey(known)) {
-                remove(known);
-            }
-        }
-        now.forEach(this::add);
-    }
-
-    void add(String clientId, Client client) {
-        if (members.put(clientId, client) == null) {
-            events.tell(new ContainerEvent.AudienceChanged(clientId, client, true));
-        }
-    }
-
-    void remove(String clientId) {
-        Client client = members.remove(clientId);
-        if (client != null) {
-            events.tell(new ContainerEvent.AudienceChanged(clientId, client, false));
-        }
-    }
+    @Nullable Client member(String clientId);
 }

@@ -41,7 +41,7 @@ public record AutomaticSummaries(
     public void watch(Summarizing container) {
         Watch watch = new Watch(container);
         container.container().subscribe(watch::on);
-        container.container().election.resumed = watch::startTimer;
+        ContainerRuntime.of(container.container()).election.resumed = watch::startTimer;
     }
 
     private final class Watch {

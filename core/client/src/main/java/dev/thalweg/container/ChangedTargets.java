@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * so this compares their targets in both containers.
  */
 final class ChangedTargets implements LateCheck.Missed {
-    private final Container previous;
+    private final ContainerRuntime previous;
     /* The sequenced values in both containers, by path and place. */
     private final Map<List<Object>, @Nullable JsonValue> before = new HashMap<>();
     private final Map<List<Object>, @Nullable JsonValue> now = new HashMap<>();
@@ -29,12 +29,12 @@ final class ChangedTargets implements LateCheck.Missed {
     private final Set<List<Object>> own = new HashSet<>();
     private final Map<Channel, Boolean> edited = new HashMap<>();
 
-    ChangedTargets(Container previous) {
+    ChangedTargets(ContainerRuntime previous) {
         this.previous = previous;
     }
 
     /** Returns why some batches of the previous container must not be sent in the next one. */
-    Map<PendingBatch, String> find(List<PendingBatch> batches, Container next) {
+    Map<PendingBatch, String> find(List<PendingBatch> batches, ContainerRuntime next) {
         edited.clear();
         Map<Channel, List<Effects.Of>> earlier = new LinkedHashMap<>();
         List<Runnable> later = new ArrayList<>();

@@ -55,7 +55,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     /** The latest sequence number at which a search has found no handle in its sequenced state, or 0. */
     int withoutHandlesAt;
 
-    private final Container container;
+    private final ContainerRuntime container;
     private String dataStoreId;
     private final String id;
     private final ChannelAttributes attributes;
@@ -86,7 +86,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
      * @param attachedAt the sequence number at which it was added to the document, or -1 if other clients cannot see it
      *                   yet
      */
-    Channel(Container container, String dataStoreId, String id, ChannelAttributes attributes,
+    Channel(ContainerRuntime container, String dataStoreId, String id, ChannelAttributes attributes,
             @Nullable SharedObject<?, ?> object, SummaryNode.@Nullable Tree unread, int attachedAt) {
         this.container = container;
         this.dataStoreId = dataStoreId;
@@ -576,7 +576,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
             }
             String refusal = kernel == null ? null : kernel.takeRefusal(edit.operation());
             if (refusal != null) {
-                container.submissions.refuse(UnsentEdit.of(edit, refusal));
+                container.submissions.refuse(PendingOp.unsent(edit, refusal));
             }
         } catch (RuntimeException e) {
             quarantine(container.sequenceNumber(), new ProtocolException("an edit cannot be resubmitted: " + e));

@@ -76,7 +76,7 @@ public final class ChannelTypes {
     }
 
     /** Returns a set that also contains other types. If two have the same URL, the one in this set is used. */
-    ChannelTypes and(Iterable<? extends ChannelType<?>> more) {
+    public ChannelTypes and(Iterable<? extends ChannelType<?>> more) {
         Map<String, ChannelType<?>> all = new LinkedHashMap<>();
         more.forEach(type -> all.put(type.attributes().type(), type));
         types.forEach(all::put);
@@ -84,14 +84,12 @@ public final class ChannelTypes {
     }
 
     /** Returns a new ID compressor, or null if the program has none. */
-    @Nullable
-    IdCompressor ids() {
+    public @Nullable IdCompressor ids() {
         return ids.get();
     }
 
     /** Returns the channel type with a URL, or null if it is unknown. */
-    @Nullable
-    ChannelType<?> find(String url) {
+    public @Nullable ChannelType<?> find(String url) {
         return types.get(url);
     }
 }

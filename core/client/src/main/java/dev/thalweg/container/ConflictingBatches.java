@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConflictingBatches {
     private final StoredBatches target;
-    private final Container container;
+    private final ContainerRuntime container;
     private final List<StoredBatch> conflicting;
     private final List<StoredBatch> later;
     /* The later operations that were restored before the messages. */
@@ -149,7 +149,7 @@ final class ConflictingBatches {
                 && stored.getOrDefault(path, 0) <= sequenced.getOrDefault(path, 0);
     }
 
-    private void mark(Container replica) {
+    private void mark(ContainerRuntime replica) {
         for (String path : dependent) {
             PositionalKernel kernel = ChannelDriver.positional(object(replica, path));
             if (kernel != null) {
@@ -188,7 +188,7 @@ final class ConflictingBatches {
         return StoredOperation.path(operation.envelope());
     }
 
-    private static @Nullable SharedObject<?, ?> object(Container container, String path) {
+    private static @Nullable SharedObject<?, ?> object(ContainerRuntime container, String path) {
         Channel channel = container.stores.resolve(path);
         return channel == null ? null : channel.object();
     }

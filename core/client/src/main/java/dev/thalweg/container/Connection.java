@@ -57,14 +57,14 @@ final class Connection {
     final Deferrals deferrals;
     final Reloading reloading;
     final RenamedComments comments = new RenamedComments();
-    private final Container container;
+    private final ContainerRuntime container;
     final Timers timers;
     final ContainerOptions options;
     private final Backoff backoff;
     private ConnectionState state = ConnectionState.DISCONNECTED;
     private @Nullable DocumentService service;
     @Nullable
-    Outcome<Container> loading;
+    Outcome<? super ContainerRuntime> loading;
     boolean wanted;
     /* Whether another container replaces this one soon, which stays offline until then. */
     boolean outdated;
@@ -84,7 +84,7 @@ final class Connection {
     private boolean idle;
     private final List<Runnable> whenWriting = new ArrayList<>();
 
-    Connection(Container container) {
+    Connection(ContainerRuntime container) {
         this.container = container;
         nacks = new Nacks(container, this);
         deferrals = new Deferrals(container);
@@ -100,7 +100,7 @@ final class Connection {
      *
      * @param loaded receives the container when all recorded messages have been processed, or null
      */
-    void start(DocumentService document, @Nullable Outcome<Container> loaded) {
+    void start(DocumentService document, @Nullable Outcome<? super ContainerRuntime> loaded) {
         service = document;
         loading = loaded;
         readOnly |= document.isReadOnly();
@@ -306,7 +306,7 @@ final class Connection {
 
     /** Called when all recorded messages have been processed. */
     void caughtUp() {
-        Outcome<Container> loaded = loading;
+        Outcome<? super ContainerRuntime> loaded = loading;
         loading = null;
         if (loaded != null) {
             idle = container.services.service() instanceof DeferredJoin deferred && deferred.appliesTo(container);
@@ -320,7 +320,7 @@ final class Connection {
 
     /** Called when the recorded messages cannot be read. */
     void unreadable(Failure failure) {
-        Outcome<Container> loaded = loading;
+        Outcome<? super ContainerRuntime> loaded = loading;
         loading = null;
         if (loaded == null && failure.code() == GONE && container.replace()) {
             outdate(failure.message());

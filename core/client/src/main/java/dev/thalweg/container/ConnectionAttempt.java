@@ -25,7 +25,7 @@ final class ConnectionAttempt implements DeltaListener {
     /* Whether a client with write access opened it as read-only. */
     private final boolean idle;
     private final List<Runnable> signals = new ArrayList<>();
-    private final Container container;
+    private final ContainerRuntime container;
     private final Connection connection;
     private final ResubmissionWork resubmission;
     private @Nullable DeltaConnection delta;
@@ -42,7 +42,7 @@ final class ConnectionAttempt implements DeltaListener {
     private @Nullable Subscription joinTimer;
     private @Nullable Subscription leaveTimer;
 
-    ConnectionAttempt(Container container, boolean idle) {
+    ConnectionAttempt(ContainerRuntime container, boolean idle) {
         this.container = container;
         this.idle = idle;
         connection = container.connection;

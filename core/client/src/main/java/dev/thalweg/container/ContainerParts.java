@@ -13,7 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a replica's container. */
-record ContainerParts(Container container) implements ReplicaParts {
+record ContainerParts(ContainerRuntime container) implements ReplicaParts {
     @Override
     public Map<String, Handle> roots() {
         Map<String, Handle> roots = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ record ContainerParts(Container container) implements ReplicaParts {
     @Override
     public List<Handle> removedAttachments(Container later) {
         List<String> names = container.parts.blobs.names();
-        names.removeIf(name -> later.parts.blobs.find(name) != null);
+        names.removeIf(name -> ContainerRuntime.of(later).parts.blobs.find(name) != null);
         if (!names.isEmpty()) {
             var unused = container.stores.prepareSummary(-1);
             names.removeAll(new References(container).unreached());
@@ -70,13 +70,15 @@ record ContainerParts(Container container) implements ReplicaParts {
     @Override
     public void attachAgain(Handle attachment, Container later, Outcome<Handle> outcome) {
         String name = String.valueOf(attachment.blobName());
-        if (later.parts.blobs.find(name) != null) {
+        if (ContainerRuntime.of(later).parts.blobs.find(name) != null) {
             // The id in the storage has come back with another name of the same bytes.
             outcome.succeeded(attachment);
             return;
         }
         // The upload keeps retention from deleting the bytes before the next summary refers to them.
-        later.service().readBlob(String.valueOf(container.parts.blobs.find(name)), Outcome.then(outcome,
-                bytes -> later.parts.blobs.upload(later.service(), bytes, name, outcome)));
+        ContainerRuntime.of(later).service().readBlob(String.valueOf(container.parts.blobs.find(name)),
+                Outcome.then(outcome,
+                bytes -> ContainerRuntime.of(later)
+                .parts.blobs.upload(ContainerRuntime.of(later).service(), bytes, name, outcome)));
     }
 }

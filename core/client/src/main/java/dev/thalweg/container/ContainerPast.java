@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /** Removes the past from the container of a temporary replica. */
 final class ContainerPast implements ReplicaPast {
     private final ContainerReplica replica;
-    private final Container container;
+    private final ContainerRuntime container;
     private final ChunkReassembler chunks = new ChunkReassembler();
     private final List<RepeatedContent> repetitions = new ArrayList<>();
     private @Nullable References references;

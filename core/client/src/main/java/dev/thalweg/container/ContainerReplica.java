@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * So the service refuses exactly what would have been ignored by clients, or quarantined a channel.
  */
 final class ContainerReplica implements Replica, Inbound.Interceptor {
-    final Container container;
+    final ContainerRuntime container;
     /** The summary from which it was loaded. */
     final SummaryBase base;
     final Garbage garbage;
@@ -87,7 +87,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     }
 
     @Override
-    public Container container() {
+    public ContainerRuntime container() {
         return container;
     }
 

@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.dds.ChannelType;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -30,7 +31,7 @@ public final class ContainerSchema {
         return new Builder();
     }
 
-    /** Returns a copy that also fits a document that has none of its objects. Not API. */
+    /** Returns a copy that also fits a document that has none of its objects. */
     public ContainerSchema forAnyDocument() {
         return new ContainerSchema(objects, true, release);
     }
@@ -54,12 +55,13 @@ public final class ContainerSchema {
         return release;
     }
 
-    boolean fitsAnyDocument() {
+    /** Returns whether this is the result of {@link #forAnyDocument}. */
+    public boolean fitsAnyDocument() {
         return fitsAnyDocument;
     }
 
     /** Returns the channel types by key, in the order in which they were added. */
-    Map<String, ChannelType<?>> objects() {
+    public Map<String, ChannelType<?>> objects() {
         return objects;
     }
 
@@ -83,7 +85,7 @@ public final class ContainerSchema {
 
         /** Returns the schema. */
         public ContainerSchema build() {
-            return new ContainerSchema(new LinkedHashMap<>(objects), false, 0);
+            return new ContainerSchema(Collections.unmodifiableMap(new LinkedHashMap<>(objects)), false, 0);
         }
     }
 }

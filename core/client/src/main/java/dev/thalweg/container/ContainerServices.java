@@ -70,7 +70,7 @@ public record ContainerServices(
     }
 
     /** Returns a copy with other channel types. */
-    ContainerServices withTypes(ChannelTypes others) {
+    public ContainerServices withTypes(ChannelTypes others) {
         return new ContainerServices(service, timers, ids, others, options, client, summaries);
     }
 

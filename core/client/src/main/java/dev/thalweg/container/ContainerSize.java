@@ -28,7 +28,7 @@ final class ContainerSize implements ReplicaSize {
     private record Sizes(int changedAt, long content, long total) {}
 
     private final ContainerReplica replica;
-    private final Container container;
+    private final ContainerRuntime container;
     private final long limit;
     private Map<Channel, Sizes> channels = new HashMap<>();
     /* The estimate of the replica above which batches are measured. */

@@ -21,11 +21,11 @@ final class ContainerSummaries implements ReplicaSummaries {
     private static final String QUARANTINE = "quarantine";
     private static final String DAMAGED = "damaged";
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final SummaryBase loaded;
     private final Garbage garbage;
 
-    ContainerSummaries(Container container, SummaryBase loaded, Garbage garbage) {
+    ContainerSummaries(ContainerRuntime container, SummaryBase loaded, Garbage garbage) {
         this.container = container;
         this.loaded = loaded;
         this.garbage = garbage;

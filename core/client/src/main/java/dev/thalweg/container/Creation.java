@@ -17,7 +17,7 @@ final class Creation {
     private Creation() {}
 
     /** Adds a channel to the root data store. */
-    static <C extends SharedObject<?, ?>> C channel(Container container, ChannelType<C> type) {
+    static <C extends SharedObject<?, ?>> C channel(ContainerRuntime container, ChannelType<C> type) {
         String storeId = container.stores.aliases().getOrDefault(DocumentFormat.ROOT_ALIAS, DocumentFormat.ROOT_STORE);
         DataStore store = container.stores.all().get(storeId);
         if (store == null) {
@@ -42,7 +42,7 @@ final class Creation {
     }
 
     /** Adds a data store with channels whose ids are the keys of a schema. */
-    static Handle store(Container container, List<String> packagePath, ContainerSchema channels) {
+    static Handle store(ContainerRuntime container, List<String> packagePath, ContainerSchema channels) {
         String id = container.services.ids().uuid();
         boolean attached = container.attached();
         String component = DocumentFormat.component(packagePath, false);

@@ -33,7 +33,7 @@ final class DataStores implements PendingOp.Owner {
     /** Whether the channels that are added now may be loaded when they are first used. */
     boolean lazy;
     final ChannelIds channelIds;
-    private final Container container;
+    private final ContainerRuntime container;
     /* A unique id for this replica; see `ChannelType.create`. */
     private final String replica;
     private final IdAllocations ids;
@@ -47,7 +47,7 @@ final class DataStores implements PendingOp.Owner {
     private ChannelAttributes lastAttributes = NO_ATTRIBUTES;
     private @Nullable String lastAttributesText;
 
-    DataStores(Container container) {
+    DataStores(ContainerRuntime container) {
         this.container = container;
         replica = container.services.ids().uuid();
         ids = new IdAllocations(container);

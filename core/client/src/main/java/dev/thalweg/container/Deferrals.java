@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Deferrals {
     final DeferredEdits listeners = new DeferredEdits();
-    private final Container container;
+    private final ContainerRuntime container;
     /* The id of the reported batch, or null. */
     private @Nullable String batchId;
     private String reason = "";
     private int attempts;
     private boolean discarding;
 
-    Deferrals(Container container) {
+    Deferrals(ContainerRuntime container) {
         this.container = container;
     }
 
@@ -49,7 +49,7 @@ final class Deferrals {
         List<UnsentEdit> edits = new ArrayList<>();
         for (PendingOp operation : first.operations) {
             if (!operation.automatic()) {
-                edits.add(UnsentEdit.of(operation, text));
+                edits.add(PendingOp.unsent(operation, text));
             }
         }
         tell(new DeferredEdit(text, attempts, edits, () -> container.services.timers().schedule(0, () -> discard(id))));

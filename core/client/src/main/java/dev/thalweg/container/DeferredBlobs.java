@@ -73,7 +73,7 @@ final class DeferredBlobs {
     }
 
     /* An idle client is connected as a reader. It can upload the bytes, and their operation makes it a writer again. */
-    private static boolean canUpload(Container container) {
+    private static boolean canUpload(ContainerRuntime container) {
         return container.connectionState() == ConnectionState.CONNECTED && container.writable();
     }
 
@@ -85,7 +85,7 @@ final class DeferredBlobs {
 
     private void upload() {
         List<UnsentEdit> blobs = deferred();
-        Container container = owner.container();
+        ContainerRuntime container = owner.container();
         if (blobs.isEmpty() || !canUpload(container)) {
             return;
         }

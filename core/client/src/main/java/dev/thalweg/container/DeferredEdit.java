@@ -12,7 +12,12 @@ public final class DeferredEdit {
     private final List<UnsentEdit> edits;
     private final Runnable discard;
 
-    DeferredEdit(String reason, int attempts, List<UnsentEdit> edits, Runnable discard) {
+    /**
+     * Creates the edit, for example in a test of a listener.
+     *
+     * @param discard is run by {@link #discard}
+     */
+    public DeferredEdit(String reason, int attempts, List<UnsentEdit> edits, Runnable discard) {
         this.reason = reason;
         this.attempts = attempts;
         this.edits = List.copyOf(edits);

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * for another handle.
  */
 final class DeletedWork {
-    private final Container container;
+    private final ContainerRuntime container;
     private final Returns returns;
     /* Includes the channels that have pending edits and are no initial objects. */
     private final Set<Channel> edited = new LinkedHashSet<>();
@@ -44,7 +44,7 @@ final class DeletedWork {
     /* The channels to which the initial objects lead, or null if they have to be found again. */
     private @Nullable Set<Channel> reachable;
 
-    DeletedWork(Container container, Returns returns) {
+    DeletedWork(ContainerRuntime container, Returns returns) {
         this.container = container;
         this.returns = returns;
     }
@@ -95,7 +95,7 @@ final class DeletedWork {
     }
 
     /** Returns those edits of this container whose place it shows, but its replacement does not. */
-    List<PendingOp.Edit> missingIn(Container replacement, List<PendingOp.Edit> edits) {
+    List<PendingOp.Edit> missingIn(ContainerRuntime replacement, List<PendingOp.Edit> edits) {
         DeletedWork later = replacement.submissions.returns.deletions;
         renew();
         later.renew();

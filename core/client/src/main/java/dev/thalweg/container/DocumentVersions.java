@@ -55,7 +55,7 @@ public final class DocumentVersions {
      * @param schema  see {@link Container#load}
      * @param outcome fails like {@link Container#load}
      */
-    public void open(String version, ContainerSchema schema, Outcome<Container> outcome) {
+    public void open(String version, ContainerSchema schema, Outcome<? super ContainerRuntime> outcome) {
         open(new EarlierVersion(services.service().open(documentId), version), schema, outcome);
     }
 
@@ -66,7 +66,7 @@ public final class DocumentVersions {
      * @param schema  see {@link Container#load}
      * @param outcome fails like {@link Container#load}
      */
-    public void openLatest(ContainerSchema schema, Outcome<Container> outcome) {
+    public void openLatest(ContainerSchema schema, Outcome<? super ContainerRuntime> outcome) {
         open(new EarlierVersion(services.service().open(documentId), null), schema, outcome);
     }
 
@@ -110,12 +110,12 @@ public final class DocumentVersions {
      */
     public void draft(ContainerSchema schema, Outcome<Mergeable> outcome) {
         draftOfLatest(schema, Outcome.then(outcome, draft -> {
-            if (!OpenDraft.lacksParts(draft.container())) {
+            if (!OpenDraft.lacksParts(ContainerRuntime.of(draft.container()))) {
                 outcome.succeeded(draft);
                 return;
             }
             draft.container().dispose();
-            Container.load(services, documentId, schema, Outcome.then(outcome, completed -> {
+            Loader.load(services, documentId, schema, Outcome.then(outcome, completed -> {
                 completed.dispose();
                 draftOfLatest(schema, outcome);
             }));
@@ -192,7 +192,7 @@ public final class DocumentVersions {
         EarlierVersion source = new EarlierVersion(services.service().open(documentId), null);
         open(source, schema, Outcome.then(outcome, container -> {
             // Not the Duplication: TeaVM would assign it even if its constructor throws.
-            Container edited = null;
+            ContainerRuntime edited = null;
             SummaryNode.Tree tree;
             JsonObject result;
             try {
@@ -264,10 +264,10 @@ public final class DocumentVersions {
         };
     }
 
-    private void open(EarlierVersion version, ContainerSchema schema, Outcome<Container> outcome) {
+    private void open(EarlierVersion version, ContainerSchema schema, Outcome<? super ContainerRuntime> outcome) {
         ContainerServices reading = new ContainerServices(only(services, version), services.timers(), services.ids(),
                 services.types(), services.options(), ContainerServices.READER);
-        Container.load(reading, documentId, schema, Outcome.then(outcome, container -> {
+        Loader.load(reading, documentId, schema, Outcome.then(outcome, container -> {
             container.disconnect();
             outcome.succeeded(container);
         }));

@@ -28,7 +28,7 @@ final class DraftMerge {
     final boolean conditional;
     /** Whether the service of the current connection has confirmed that it checks the condition. */
     boolean checked;
-    private final Container container;
+    private final ContainerRuntime container;
     private final DraftService service;
     private final PendingState pending;
     private final int point;
@@ -42,7 +42,8 @@ final class DraftMerge {
     private boolean sent;
     private boolean blocked;
 
-    DraftMerge(Container container, DraftService service, int point, boolean conditional, Outcome<Integer> outcome) {
+    DraftMerge(ContainerRuntime container, DraftService service, int point, boolean conditional,
+            Outcome<Integer> outcome) {
         this.container = container;
         this.service = service;
         this.point = point;
@@ -220,7 +221,7 @@ final class DraftMerge {
             List<UnsentEdit> edits = new ArrayList<>();
             pending.forEach(operation -> {
                 if (!operation.automatic()) {
-                    edits.add(UnsentEdit.of(operation, rejection.reason()));
+                    edits.add(PendingOp.unsent(operation, rejection.reason()));
                 }
             });
             stop();

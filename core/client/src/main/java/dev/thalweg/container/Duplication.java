@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  */
 final class Duplication {
     /** The edited state. */
-    final Container result;
+    final ContainerRuntime result;
     private final ContainerServices services;
     private final DocumentService source;
     private final StoredSummary start;
@@ -34,7 +34,7 @@ final class Duplication {
      * @param original loaded from the summary and not used otherwise; it is changed
      * @throws ProtocolException like {@link VersionCopy#restart}
      */
-    Duplication(ContainerServices services, Container original, StoredSummary stored) throws ProtocolException {
+    Duplication(ContainerServices services, ContainerRuntime original, StoredSummary stored) throws ProtocolException {
         this.services = new ContainerServices(services.service(), services.timers(), services.ids(), original.types,
                 services.options(), ContainerServices.WRITER);
         source = original.service();
@@ -53,7 +53,7 @@ final class Duplication {
     }
 
     /* Turns a placeholder into what PartAdditions would have added. */
-    private void addPart(Container container, String key, Channel placeholder) {
+    private void addPart(ContainerRuntime container, String key, Channel placeholder) {
         DataStore store = new DataStore(services.ids().uuid(), DocumentFormat.component(List.of("rootDO"), true), 0);
         store.add(placeholder);
         container.stores.all().remove(placeholder.dataStoreId());
@@ -61,8 +61,8 @@ final class Duplication {
         container.stores.aliases().put(InitialObjects.ALIAS + key, store.id());
     }
 
-    private Container load(ContainerSchema schema) throws ProtocolException {
-        Container container = Loader.read(services, schema, start);
+    private ContainerRuntime load(ContainerSchema schema) throws ProtocolException {
+        ContainerRuntime container = Loader.read(services, schema, start);
         container.draft = true;
         container.begin(source, SummaryBase.of(start), 0, List.of(), null);
         return container;
@@ -70,7 +70,7 @@ final class Duplication {
 
     /** Makes the edit and returns the content, in which attachments are represented by their ids. */
     SummaryNode.Tree write(Consumer<? super Container> edit) throws ProtocolException {
-        Container editing = load(result.schema);
+        ContainerRuntime editing = load(result.schema);
         try {
             List<PendingOp> operations = editing.submissions.collect(() -> {
                 edit.accept(editing);

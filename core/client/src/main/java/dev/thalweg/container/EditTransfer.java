@@ -34,7 +34,7 @@ final class EditTransfer implements PendingOp.Owner {
     final List<PendingOp> refused = new ArrayList<>();
     /** The edits that were sent again. */
     final List<PendingOp.Edit> repeated = new ArrayList<>();
-    private final Container previous;
+    private final ContainerRuntime previous;
     private final Replacing replacing;
     private final ChangedTargets targets;
     /* The snapshots of channels after the edits with positions that were taken, or null if some were not applied. */
@@ -49,7 +49,7 @@ final class EditTransfer implements PendingOp.Owner {
     /* The sequence number of the new container when edits were taken last. */
     private int takenAt;
 
-    EditTransfer(Container previous, Replacing replacing) {
+    EditTransfer(ContainerRuntime previous, Replacing replacing) {
         this.previous = previous;
         this.replacing = replacing;
         targets = new ChangedTargets(previous);
@@ -61,7 +61,7 @@ final class EditTransfer implements PendingOp.Owner {
     }
 
     /** Takes the edits that are pending now, and sends them in a connected container that has none. */
-    void sendPending(Container container) {
+    void sendPending(ContainerRuntime container) {
         previous.flush();
         if (!rebased) {
             prepare(container);
@@ -71,7 +71,7 @@ final class EditTransfer implements PendingOp.Owner {
     }
 
     /* Adapts the pending edits to the last state of the previous container. */
-    private void prepare(Container container) {
+    private void prepare(ContainerRuntime container) {
         previous.inbound.withDelayedTasks(() -> {
             previous.restores.followCopies();
             for (Channel channel : previous.stores.channels()) {
@@ -89,7 +89,7 @@ final class EditTransfer implements PendingOp.Owner {
         }
     }
 
-    private void send(Container container, List<PendingBatch> batches) {
+    private void send(ContainerRuntime container, List<PendingBatch> batches) {
         Map<Channel, Boolean> unchanged = new HashMap<>();
         Set<PendingBatch> arrived = arrived(container, batches);
         Map<PendingBatch, String> late = replacing.recreated ? Map.of() : targets.find(batches, container);
@@ -134,7 +134,7 @@ final class EditTransfer implements PendingOp.Owner {
     }
 
     /* Returns the batches that the document has. A connection's batches arrive in their order. */
-    private Set<PendingBatch> arrived(Container container, List<PendingBatch> batches) {
+    private Set<PendingBatch> arrived(ContainerRuntime container, List<PendingBatch> batches) {
         Set<PendingBatch> arrived = new HashSet<>();
         String sender = null;
         for (int i = batches.size() - 1; i >= 0; i--) {
@@ -159,7 +159,7 @@ final class EditTransfer implements PendingOp.Owner {
     }
 
     /* Only a write is certain to be done. An earlier replacement may have left out any other edit of the batch. */
-    private void skip(Container container, PendingOp operation, Map<Channel, Boolean> unchanged) {
+    private void skip(ContainerRuntime container, PendingOp operation, Map<Channel, Boolean> unchanged) {
         if (operation instanceof PendingOp.Edit edit) {
             if (ChannelDriver.positional(edit.owner().object()) != null) {
                 unchanged.put(edit.owner(), false);
@@ -177,7 +177,7 @@ final class EditTransfer implements PendingOp.Owner {
      * Returns the edits that stand for one in the last state of the previous container. Before the first edit with
      * positions in a channel, notes whether the new container shows the state that they need.
      */
-    private List<PendingOp> rebase(Container container, PendingOp operation, Map<Channel, Boolean> unchanged) {
+    private List<PendingOp> rebase(ContainerRuntime container, PendingOp operation, Map<Channel, Boolean> unchanged) {
         if (!(operation instanceof PendingOp.Edit edit) || ChannelDriver.positional(edit.owner().object()) == null) {
             return List.of(operation);
         }
@@ -188,7 +188,7 @@ final class EditTransfer implements PendingOp.Owner {
     }
 
     /* An edit that the service has stored has changed the channel, so it is not applied twice. */
-    private boolean isUnchanged(Container container, Channel channel) {
+    private boolean isUnchanged(ContainerRuntime container, Channel channel) {
         Channel loaded = container.stores.resolve(channel.path());
         // A removal that was taken hides what others have written there since, and its undo would lack that.
         SharedObject<?, ?> now = loaded == null || loaded.quarantine() != null
@@ -203,11 +203,11 @@ final class EditTransfer implements PendingOp.Owner {
 
     void refuse(PendingOp edit, String reason) {
         refused.add(edit);
-        unsent.add(UnsentEdit.of(edit, reason));
+        unsent.add(PendingOp.unsent(edit, reason));
     }
 
     /* Submits an edit if the document needs it. Returns why that is impossible, or null. */
-    private @Nullable String submit(Container container, PendingOp edit, boolean sent,
+    private @Nullable String submit(ContainerRuntime container, PendingOp edit, boolean sent,
             Map<Channel, Boolean> unchanged) {
         if (edit.automatic()) {
             return null;
@@ -239,7 +239,7 @@ final class EditTransfer implements PendingOp.Owner {
         };
     }
 
-    private @Nullable String repeat(Container container, PendingOp.Edit edit, boolean sent) {
+    private @Nullable String repeat(ContainerRuntime container, PendingOp.Edit edit, boolean sent) {
         ChannelOperation operation = edit.operation();
         if (!operation.repeatable(false)) {
             return "it has a result, which is unknown, or depends on the previous state";
@@ -260,7 +260,7 @@ final class EditTransfer implements PendingOp.Owner {
     }
 
     /* An undo in a map yields to the write of another client, unless it follows a pending write of its own key. */
-    private boolean mayOverwrite(Container container, PendingOp.Edit undo, PendingBatch batch) {
+    private boolean mayOverwrite(ContainerRuntime container, PendingOp.Edit undo, PendingBatch batch) {
         Channel map = undo.owner();
         if (undo.undoes() == 0 || !undo.operation().repeatable(true)
                 || written.contains(map.path() + "/" + key(undo))) {
@@ -270,7 +270,7 @@ final class EditTransfer implements PendingOp.Owner {
         return map.remoteAt() > batch.reference || isOverwritten(container, undo);
     }
 
-    private boolean isOverwritten(Container container, PendingOp.Edit undo) {
+    private boolean isOverwritten(ContainerRuntime container, PendingOp.Edit undo) {
         Channel loaded = container.stores.resolve(undo.owner().path());
         return loaded != null && loaded.object() instanceof SharedMap map
                 && !Objects.equals(map.get(key(undo)), sequenced(undo.owner()).get(key(undo)));
@@ -288,13 +288,13 @@ final class EditTransfer implements PendingOp.Owner {
         return StoredOperation.string(edit.operation().toJson(), "key");
     }
 
-    private static @Nullable String create(Container container, PendingOp creation, boolean exists) {
+    private static @Nullable String create(ContainerRuntime container, PendingOp creation, boolean exists) {
         return exists || StashedEdits.apply(container, StoredOperation.of(creation)) ? null : MISSING;
     }
 
     @Override
     public void acknowledge(PendingOp operation, OperationContext context) {
-        Container container = replacing.next;
+        ContainerRuntime container = replacing.next;
         if (container != null) {
             container.inbound.repeated(operation.text(), context);
         }
@@ -303,7 +303,7 @@ final class EditTransfer implements PendingOp.Owner {
     @Override
     @SuppressWarnings("ReferenceEquality") // Two pending operations can be equal.
     public void resubmit(PendingOp operation) {
-        Container next = replacing.next;
+        ContainerRuntime next = replacing.next;
         if (next != null && operation instanceof PendingOp.Repeated sent && sent.edit() instanceof PendingOp.Edit undo
                 && yielding.get(undo.owner().path() + "/" + key(undo)) == undo && isOverwritten(next, undo)) {
             refuse(undo, OVERWRITTEN);

@@ -30,12 +30,12 @@ final class Election {
     /** Runs when the service starts or stops writing the summaries, which can change the elected client. */
     Runnable resumed = () -> {};
 
-    private final Container container;
+    private final ContainerRuntime container;
     private int operations;
     /* The client id of the connection on which the service has taken over. The next one may lead to another service. */
     private @Nullable String relieved;
 
-    Election(Container container) {
+    Election(ContainerRuntime container) {
         this.container = container;
     }
 

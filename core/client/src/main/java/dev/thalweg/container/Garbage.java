@@ -37,7 +37,7 @@ final class Garbage implements Replica.Observer {
     /** See {@link Replica#keepPlaces}. */
     final @Nullable JsonObject storedPlaces;
     Supplier<@Nullable JsonObject> places = () -> null;
-    private final Container container;
+    private final ContainerRuntime container;
     private final Set<String> removed = new LinkedHashSet<>();
     /* By id, see References. An operation that mentions one ends its time. */
     private final Map<String, Double> since = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ final class Garbage implements Replica.Observer {
      *
      * @throws ProtocolException if the list of removed paths is invalid
      */
-    Garbage(Container container, SummaryNode.Tree summary, int sequenceNumber) throws ProtocolException {
+    Garbage(ContainerRuntime container, SummaryNode.Tree summary, int sequenceNumber) throws ProtocolException {
         this.container = container;
         SummaryNode.Tree folder = summary.tree(DocumentFormat.GC);
         GarbageState state = GarbageState.read(folder == null ? null : folder.text(GarbageState.BLOB), sequenceNumber);

@@ -201,7 +201,7 @@ final class Handover {
     }
 
     /* Returns a closed container with the state of a copy. If that is damaged, the current one is all there is. */
-    private Container document(StoredCopy state) {
+    private ContainerRuntime document(StoredCopy state) {
         Replay replay = state.base == null ? null : owner.opening.replay(state.upTo(state.end()));
         return Returns.document(replay, owner.container(), copy.unsent);
     }

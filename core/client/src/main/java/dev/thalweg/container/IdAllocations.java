@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends the allocations of the ids that the channels of a container generate. */
 final class IdAllocations extends DocumentIds {
-    private final Container container;
+    private final ContainerRuntime container;
 
-    IdAllocations(Container container) {
+    IdAllocations(ContainerRuntime container) {
         this.container = container;
     }
 

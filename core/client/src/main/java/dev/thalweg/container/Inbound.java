@@ -37,12 +37,12 @@ final class Inbound implements DeltaManager.Handler {
     Interceptor interceptor;
     /** The sequence number of the latest edit of another client, or else of the summary that was loaded. */
     int remoteEditAt;
-    private final Container container;
+    private final ContainerRuntime container;
     private @Nullable String openBatch;
     private final List<Runnable> delayed = new ArrayList<>();
     private boolean processing;
 
-    Inbound(Container container) {
+    Inbound(ContainerRuntime container) {
         this.container = container;
     }
 

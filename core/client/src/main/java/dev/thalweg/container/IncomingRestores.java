@@ -20,13 +20,13 @@ final class IncomingRestores {
     /** The id of this client's user, once it has been connected. */
     @Nullable
     String userId;
-    private final Container container;
+    private final ContainerRuntime container;
     private boolean wasCaughtUp;
     /* Whether a restore has arrived under the pending edits, and the objects that others have changed since their reconciliation. */
     private boolean restored;
     private final Set<SharedObject<?, ?>> overtaken = new HashSet<>();
 
-    IncomingRestores(Container container) {
+    IncomingRestores(ContainerRuntime container) {
         this.container = container;
     }
 

@@ -23,10 +23,10 @@ final class InitialObjects {
     static final String ALIAS = "part:";
     static final String CHANNEL_ID = "part";
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final Map<String, Channel> objects = new LinkedHashMap<>();
 
-    InitialObjects(Container container) {
+    InitialObjects(ContainerRuntime container) {
         this.container = container;
     }
 

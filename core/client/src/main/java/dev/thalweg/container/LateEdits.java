@@ -34,14 +34,14 @@ final class LateEdits {
     /** Whether a late edit comes from a store, which lacks what that has missed. */
     boolean unknown;
 
-    private final Container container;
+    private final ContainerRuntime container;
     /* The channels and targets of the returned removals that have not been repeated. */
     private final Set<List<Object>> released = new HashSet<>();
     private boolean marked;
     /* The sequence number of this container's first join, or 0. */
     private int joinedAt;
 
-    LateEdits(Container container) {
+    LateEdits(ContainerRuntime container) {
         this.container = container;
         received = new ReceivedEdits(container);
     }

@@ -19,13 +19,13 @@ import java.util.List;
  * author then finds that out, and sends the batch again.
  */
 final class LateForecast {
-    private final Container container;
+    private final ContainerRuntime container;
     private final List<Operation> batch;
     private final LateCheck.Missed missed;
     private boolean writesHandles;
     private boolean searched;
 
-    LateForecast(Container container, List<Operation> batch, LateCheck.Missed missed) {
+    LateForecast(ContainerRuntime container, List<Operation> batch, LateCheck.Missed missed) {
         this.container = container;
         this.batch = batch;
         this.missed = missed;

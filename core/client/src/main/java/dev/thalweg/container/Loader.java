@@ -31,13 +31,14 @@ final class Loader {
     private final ContainerServices services;
     private final String documentId;
     private final ContainerSchema schema;
-    private final Outcome<Container> outcome;
+    private final Outcome<? super ContainerRuntime> outcome;
     private final Backoff backoff;
     /* Releases the connection that the service has prepared, if the container has not used it. */
     private Subscription prepared = () -> {};
     private int tries;
 
-    Loader(ContainerServices services, String documentId, ContainerSchema schema, Outcome<Container> outcome) {
+    private Loader(ContainerServices services, String documentId, ContainerSchema schema,
+            Outcome<? super ContainerRuntime> outcome) {
         this.services = services;
         this.documentId = documentId;
         this.schema = schema;
@@ -47,7 +48,8 @@ final class Loader {
     }
 
     /** Creates the initial objects of a new document. */
-    static void create(Container container, ContainerSchema schema) {
+    static ContainerRuntime create(ContainerServices services, ContainerSchema schema) {
+        ContainerRuntime container = new ContainerRuntime(services, schema);
         DataStore root = new DataStore(DocumentFormat.ROOT_STORE, DocumentFormat.rootComponent(), 0);
         container.stores.add(root);
         container.stores.aliases().put(DocumentFormat.ROOT_ALIAS, root.id());
@@ -66,6 +68,13 @@ final class Loader {
         }
         container.parts.metadata
                 .load(DocumentFormat.newMetadata(container.services.timers().now(), container.services.ids().uuid()));
+        return container;
+    }
+
+    /** Does the work of {@link Container#load}. */
+    static void load(ContainerServices services, String documentId, ContainerSchema schema,
+            Outcome<? super ContainerRuntime> outcome) {
+        new Loader(services, documentId, schema, outcome).load();
     }
 
     /**
@@ -91,7 +100,7 @@ final class Loader {
         return (C) object;
     }
 
-    void load() {
+    private void load() {
         DocumentService service = services.service().open(documentId);
         int triesBefore = tries;
         Subscription preparing = service.load(new Outcome<@Nullable Loaded>() {
@@ -131,20 +140,20 @@ final class Loader {
     }
 
     /** Returns a container with the state of a summary, which has not begun to process messages. */
-    static Container read(ContainerServices services, ContainerSchema schema, StoredSummary stored)
+    static ContainerRuntime read(ContainerServices services, ContainerSchema schema, StoredSummary stored)
             throws ProtocolException {
         return read(services, schema, stored, false);
     }
 
     /** Like {@link #read}, but most structures behind handles are loaded when they are first used. */
-    static Container readLazily(ContainerServices services, ContainerSchema schema, StoredSummary stored)
+    static ContainerRuntime readLazily(ContainerServices services, ContainerSchema schema, StoredSummary stored)
             throws ProtocolException {
         return read(services, schema, stored, true);
     }
 
-    private static Container read(ContainerServices services, ContainerSchema schema, StoredSummary stored,
+    private static ContainerRuntime read(ContainerServices services, ContainerSchema schema, StoredSummary stored,
             boolean lazy) throws ProtocolException {
-        Container container = new Container(services, schema);
+        ContainerRuntime container = new ContainerRuntime(services, schema);
         ProtocolState protocol = SummaryBase.protocol(stored);
         SummaryNode.Tree tree = CompressedSummary.expand(stored.tree());
         container.quorum.load(protocol);
@@ -168,14 +177,14 @@ final class Loader {
 
     private void fill(DocumentService service, Loaded loaded) throws ProtocolException {
         StoredSummary stored = loaded.summary();
-        Container container = readLazily(services, schema, stored);
+        ContainerRuntime container = readLazily(services, schema, stored);
         List<SequencedMessage> messages = new ArrayList<>(SummaryBase.logTail(stored));
         messages.addAll(loaded.messages());
         container.deltas.complete(loaded.complete());
         container.begin(service, SummaryBase.of(stored), SummaryBase.protocol(stored).minimumSequenceNumber(), messages,
                 new Outcome<>() {
                     @Override
-                    public void succeeded(Container opened) {
+                    public void succeeded(ContainerRuntime opened) {
                         prepared.cancel();
                         PartAdditions.complete(opened, true, outcome);
                     }
@@ -188,7 +197,7 @@ final class Loader {
                 });
     }
 
-    private static void aliases(Container container, @Nullable String text) throws ProtocolException {
+    private static void aliases(ContainerRuntime container, @Nullable String text) throws ProtocolException {
         if (text == null) {
             return;
         }
@@ -202,7 +211,7 @@ final class Loader {
         }
     }
 
-    private static void initialObjects(Container container) throws ProtocolException {
+    private static void initialObjects(ContainerRuntime container) throws ProtocolException {
         Channel root = container.stores.resolve("/" + DocumentFormat.ROOT_ALIAS + "/" + RootDirectory.CHANNEL_ID);
         if (root != null && root.unread() != null && root.attributes().type().equals(RootDirectory.TYPE)) {
             for (Map.Entry<String, String> entry : RootDirectory.read(root.unread()).entrySet()) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Nacks {
     static final int TOO_LARGE = 413;
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final Connection connection;
     /* The nacks since the last acknowledgement that a new connection may not cure. */
     private int failures;
@@ -28,7 +28,7 @@ final class Nacks {
     /* The delay that the service has asked for before that, or the wait for the next key after a rejection. */
     private @Nullable Subscription delay;
 
-    Nacks(Container container, Connection connection) {
+    Nacks(ContainerRuntime container, Connection connection) {
         this.container = container;
         this.connection = connection;
     }

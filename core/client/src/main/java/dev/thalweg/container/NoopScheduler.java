@@ -10,12 +10,12 @@ import java.util.List;
 final class NoopScheduler {
     private final Timers timers;
     private final ContainerOptions options;
-    private final Container container;
+    private final ContainerRuntime container;
     private int unanswered;
     private double since;
     private boolean armed;
 
-    NoopScheduler(Container container) {
+    NoopScheduler(ContainerRuntime container) {
         this.container = container;
         timers = container.services.timers();
         options = container.services.options();

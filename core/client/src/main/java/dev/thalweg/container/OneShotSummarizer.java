@@ -5,18 +5,18 @@ import dev.thalweg.platform.Outcome;
 
 /** A client that connects to write one summary and then disconnects. */
 final class OneShotSummarizer implements Outcome<SummaryReport> {
-    private final Container container;
+    private final ContainerRuntime container;
     private final Outcome<SummaryReport> outcome;
     private boolean started;
     private boolean done;
 
-    private OneShotSummarizer(Container container, Outcome<SummaryReport> outcome) {
+    private OneShotSummarizer(ContainerRuntime container, Outcome<SummaryReport> outcome) {
         this.container = container;
         this.outcome = outcome;
     }
 
     static void run(ContainerServices services, String documentId, Outcome<SummaryReport> outcome) {
-        Container.load(services.withClient(ContainerServices.SUMMARIZER), documentId, ContainerSchema.builder().build(),
+        Loader.load(services.withClient(ContainerServices.SUMMARIZER), documentId, ContainerSchema.builder().build(),
                 Outcome.then(outcome, container -> {
                     OneShotSummarizer summarizer = new OneShotSummarizer(container, outcome);
                     container.subscribe(summarizer::on);

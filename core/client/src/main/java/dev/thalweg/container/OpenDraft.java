@@ -17,11 +17,11 @@ final class OpenDraft implements Mergeable {
     /* The longest delay that browsers support, about 24 days. */
     private static final double FOREVER_MILLIS = Integer.MAX_VALUE;
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final DraftService service;
     private final int point;
 
-    private OpenDraft(Container container, DraftService service) {
+    private OpenDraft(ContainerRuntime container, DraftService service) {
         this.container = container;
         this.service = service;
         point = container.sequenceNumber();
@@ -50,7 +50,7 @@ final class OpenDraft implements Mergeable {
         ContainerOptions options = new ContainerOptions(usual.initialBackoffMillis(), usual.maximumBackoffMillis(),
                 usual.stableAfterMillis(), usual.connectWaitMillis(), usual.noopDelayMillis(), usual.noopCount(),
                 FOREVER_MILLIS, usual.summaryWaitMillis(), usual.loadAttempts(), usual.maxMessageSize());
-        Container.load(new ContainerServices(DocumentVersions.only(services, service), services.timers(),
+        Loader.load(new ContainerServices(DocumentVersions.only(services, service), services.timers(),
                 services.ids(), services.types(), options, services.client()), document.documentId(), schema,
                 Outcome.then(outcome, container -> {
                     container.disconnect();
@@ -123,7 +123,7 @@ final class OpenDraft implements Mergeable {
     }
 
     /** Returns whether the document lacks an initial object that the client would add when it opens the document. */
-    static boolean lacksParts(Container container) {
+    static boolean lacksParts(ContainerRuntime container) {
         for (String key : container.initial.missing()) {
             if (container.writable() && WriteScopes.allowAdding(container.connection.scopes, key)) {
                 return true;
@@ -133,7 +133,7 @@ final class OpenDraft implements Mergeable {
     }
 
     @Override
-    public Container container() {
+    public ContainerRuntime container() {
         return container;
     }
 

@@ -24,17 +24,18 @@ final class PartAdditions {
     /* A rejection can cause a new connection, which must not lead to the same rejection at once. */
     private static final int RETRY_MILLIS = 60_000;
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final Subscription events;
     /* Null when the application has the container. */
-    private @Nullable Outcome<Container> opening;
+    private @Nullable Outcome<? super ContainerRuntime> opening;
     private int attempts;
     /* The scopes with which objects were last submitted, or null if none were. */
     private @Nullable List<String> triedWith;
     private double triedAt;
     private boolean submitting;
 
-    private PartAdditions(Container container, @Nullable Outcome<Container> opening, int attempts) {
+    private PartAdditions(ContainerRuntime container, @Nullable Outcome<? super ContainerRuntime> opening,
+            int attempts) {
         this.container = container;
         this.opening = opening;
         this.attempts = attempts;
@@ -48,13 +49,13 @@ final class PartAdditions {
      * @param current whether it has just caught up with the service; otherwise another client may have added objects,
      *                and the container must be connecting
      */
-    static void complete(Container container, boolean current, Outcome<Container> outcome) {
+    static void complete(ContainerRuntime container, boolean current, Outcome<? super ContainerRuntime> outcome) {
         new PartAdditions(container, outcome, current ? container.services.options().loadAttempts() : 1)
                 .advance(current);
     }
 
     /** Adds the missing objects of a container that replaces another one, as soon as that is possible. */
-    static void follow(Container container) {
+    static void follow(ContainerRuntime container) {
         new PartAdditions(container, null, 0).advance(false);
     }
 
@@ -164,7 +165,7 @@ final class PartAdditions {
     }
 
     private void end(@Nullable Failure failure) {
-        Outcome<Container> outcome = opening;
+        Outcome<? super ContainerRuntime> outcome = opening;
         opening = null;
         if (failure != null || container.initial.missing().isEmpty()) {
             events.cancel();

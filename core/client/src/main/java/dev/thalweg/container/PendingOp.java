@@ -1,7 +1,9 @@
 package dev.thalweg.container;
 
 import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -112,5 +114,20 @@ sealed interface PendingOp {
         public String text() {
             return edit.text();
         }
+    }
+
+    /** Describes an edit that was not added to the document. */
+    static UnsentEdit unsent(PendingOp edit, String reason) {
+        return switch (edit) {
+            case Edit change -> new UnsentEdit(change.owner().path(), change.operation().toJson(), reason);
+            case Attach attach -> new UnsentEdit(attach.channel().path(), JsonNull.NULL, reason);
+            case AttachStore attach -> new UnsentEdit("/" + attach.store().id(), JsonNull.NULL, reason);
+            case Alias alias -> new UnsentEdit("/" + alias.storeId(), JsonNull.NULL, reason);
+            case Allocate ignored -> new UnsentEdit("/", JsonNull.NULL, reason);
+            case AttachBlob blob ->
+                    new UnsentEdit(Handle.blob(blob.localId()).path(), JsonNull.NULL, reason);
+            case Stored stored -> stored.operation().unsent(reason);
+            case Repeated repeated -> unsent(repeated.edit(), reason);
+        };
     }
 }

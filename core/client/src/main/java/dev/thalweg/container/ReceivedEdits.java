@@ -13,7 +13,7 @@ final class ReceivedEdits {
     /** The marks of the operation that is being applied. */
     JsonObject marks = JsonObject.EMPTY;
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final LateCheck.Missed nothing = new Since("", Integer.MAX_VALUE, false);
     /* While the service applies a batch that it checks: what its author has missed, and the checks so far. */
     private LateCheck.Missed missed = nothing;
@@ -21,7 +21,7 @@ final class ReceivedEdits {
     /* Includes removals, which can take away the destination of a move. */
     private final EditTimes.Latest any = new EditTimes.Latest();
 
-    ReceivedEdits(Container container) {
+    ReceivedEdits(ContainerRuntime container) {
         this.container = container;
     }
 

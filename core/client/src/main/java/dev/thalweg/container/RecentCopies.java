@@ -41,14 +41,14 @@ final class RecentCopies {
     private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack,
             int removal, boolean isCopy, @Nullable JsonValue key, boolean removes, boolean divides, boolean located) {}
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final int loadedAt;
     /* Those after the minimum sequence number, oldest first. */
     private final ArrayDeque<Edit> edits = new ArrayDeque<>();
     /* Those of them that name a removal. Every operation is compared with these. */
     private final ArrayDeque<Edit> copies = new ArrayDeque<>();
 
-    RecentCopies(Container container, int loadedAt) {
+    RecentCopies(ContainerRuntime container, int loadedAt) {
         this.container = container;
         this.loadedAt = loadedAt;
     }

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * which a concurrent one can bring back, and paths that an application has stored as strings.
  */
 final class References {
-    private final Container container;
+    private final ContainerRuntime container;
     /* The candidates that have not been reached, by id. Those with one id are kept or removed together. */
     private final Map<String, Candidate> unreached = new LinkedHashMap<>();
     private final ArrayDeque<Channel> unread = new ArrayDeque<>();
@@ -40,7 +40,7 @@ final class References {
     }
 
     /** Searches from the initial objects and the other roots. */
-    References(Container container) {
+    References(ContainerRuntime container) {
         this.container = container;
         Set<SharedObject<?, ?>> initial = new HashSet<>(container.initialObjects().values());
         Set<String> aliased = new HashSet<>(container.stores.aliases().values());

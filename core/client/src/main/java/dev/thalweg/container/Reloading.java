@@ -7,11 +7,11 @@ import dev.thalweg.protocol.internal.Reload;
 /** Replaces a container that was loaded before the service has changed content in the history. */
 /* It first sends its pending edits, because those with positions cannot be moved to a state that differs. */
 final class Reloading {
-    private final Container container;
+    private final ContainerRuntime container;
     private boolean required;
     private boolean due;
 
-    Reloading(Container container) {
+    Reloading(ContainerRuntime container) {
         this.container = container;
     }
 

@@ -29,7 +29,7 @@ public record Replacement(Container container, List<UnsentEdit> unsent) {
 
     /** Returns why the previous container could not continue. */
     public Cause cause() {
-        Cause cause = container.cause;
+        Cause cause = ContainerRuntime.of(container).cause;
         return cause == null ? Cause.OUTDATED : cause;
     }
 }

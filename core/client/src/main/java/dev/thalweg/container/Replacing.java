@@ -28,11 +28,11 @@ final class Replacing {
 
     /** The new container, while one is loaded. */
     @Nullable
-    Container next;
+    ContainerRuntime next;
     /** Whether the service has lost edits, and whether another document has the id. */
     boolean restored;
     boolean recreated;
-    private final Container previous;
+    private final ContainerRuntime previous;
     private final Listener<? super Replacement> listener;
     private final EditTransfer transfer;
     /* The repeated edits that were rejected, or whose place was deleted before they were sequenced. */
@@ -43,7 +43,7 @@ final class Replacing {
     private final Set<String> uploaded = new HashSet<>();
     private boolean sending;
 
-    Replacing(Container previous, Listener<? super Replacement> listener) {
+    Replacing(ContainerRuntime previous, Listener<? super Replacement> listener) {
         this.previous = previous;
         this.listener = listener;
         transfer = new EditTransfer(previous, this);
@@ -51,10 +51,10 @@ final class Replacing {
 
     /** Loads the document, and again after a delay if the service cannot be reached. */
     void start() {
-        Container.load(previous.services.withTypes(previous.types), previous.documentId(),
+        Loader.load(previous.services.withTypes(previous.types), previous.documentId(),
                 ContainerSchema.builder().build(), new Outcome<>() {
                     @Override
-                    public void succeeded(Container container) {
+                    public void succeeded(ContainerRuntime container) {
                         next = container;
                         restored |= previous.deltas.diverged();
                         recreated = !previous.parts.metadata.sameDocument(container.parts.metadata.value());
@@ -97,7 +97,7 @@ final class Replacing {
         });
     }
 
-    private void on(Container container, ContainerEvent event) {
+    private void on(ContainerRuntime container, ContainerEvent event) {
         if (event instanceof ContainerEvent.Sequenced sequenced && !sequenced.local() && isOvertaken(container)) {
             container.inbound.afterMessage(container::dispose);
         }
@@ -120,7 +120,7 @@ final class Replacing {
     }
 
     /* Returns whether a copy of the store has sent a pending batch meanwhile. */
-    private static boolean isOvertaken(Container container) {
+    private static boolean isOvertaken(ContainerRuntime container) {
         for (PendingBatch batch : container.submissions.pending.batches) {
             if (container.parts.recent.has(batch.batchId)) {
                 return true;
@@ -130,7 +130,7 @@ final class Replacing {
     }
 
     private void advance() {
-        Container container = next;
+        ContainerRuntime container = next;
         if (container == null || sending) {
             return;
         }
@@ -169,7 +169,7 @@ final class Replacing {
     }
 
     /* A blob must precede its handle, because the program can end before its store has the bytes. */
-    private boolean uploadsBlob(Container container) {
+    private boolean uploadsBlob(ContainerRuntime container) {
         for (Map.Entry<String, byte[]> blob : previous.parts.blobs.waiting.entrySet()) {
             if (!recreated && container.writable() && uploaded.add(blob.getKey())) {
                 container.parts.blobs.cache = previous.parts.blobs.cache;
@@ -191,12 +191,12 @@ final class Replacing {
         return false;
     }
 
-    private void resume(Container container) {
+    private void resume(ContainerRuntime container) {
         sending = false;
         container.inbound.afterMessage(this::advance);
     }
 
-    private void handOver(Container container) {
+    private void handOver(ContainerRuntime container) {
         String reason = "the document was loaded again";
         if (recreated || restored) {
             container.cause = recreated ? Replacement.Cause.RECREATED : Replacement.Cause.RESTORED;
@@ -207,7 +207,7 @@ final class Replacing {
         container.submissions.returns.keeper = null;
         // Neither container has received a message about such a deletion.
         for (PendingOp.Edit edit : previous.submissions.returns.deletions.missingIn(container, transfer.repeated)) {
-            if (!returned.contains(UnsentEdit.of(edit, Reasons.placeDeleted()))) {
+            if (!returned.contains(PendingOp.unsent(edit, Reasons.placeDeleted()))) {
                 transfer.refuse(edit, Reasons.placeDeleted());
             }
         }
@@ -256,6 +256,6 @@ final class Replacing {
         }
 
         @Override
-        public void continueIn(Container replacement) {}
+        public void continueIn(ContainerRuntime replacement) {}
     }
 }

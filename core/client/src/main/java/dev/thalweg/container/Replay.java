@@ -85,7 +85,7 @@ final class Replay {
     }
 
     /* Applies the pending batches of another container as if they were sequenced. */
-    private void receive(Container other) throws ProtocolException {
+    private void receive(ContainerRuntime other) throws ProtocolException {
         int end = copy.end();
         for (PendingBatch batch : other.submissions.pending.batches) {
             List<PendingOp> applied = new ArrayList<>(batch.operations);
@@ -111,7 +111,7 @@ final class Replay {
         if (base == null) {
             throw new ProtocolException("there is no summary");
         }
-        Container container = Loader.readLazily(services, schema, base);
+        ContainerRuntime container = Loader.readLazily(services, schema, base);
         StoredBatches batches = new StoredBatches(container);
         container.submissions.returns.keeper = new StoredReturns(batches, copy);
         container.begin(services.service().open(documentId), SummaryBase.of(base),
@@ -128,7 +128,7 @@ final class Replay {
         return batches;
     }
 
-    private void next(Container container) throws ProtocolException {
+    private void next(ContainerRuntime container) throws ProtocolException {
         int sequenceNumber = container.sequenceNumber() + 1;
         SequencedMessage message = copy.message(sequenceNumber);
         if (message != null) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaChecks {
     private static final int MAX_SESSIONS = 1024;
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final Map<String, String> sessionUsers;
     /* Whether data stores or channels may exist or have existed that the replica does not have. */
     private boolean incomplete;
@@ -31,7 +31,7 @@ final class ReplicaChecks {
     private boolean blind;
     private int pruneAt = MAX_SESSIONS;
 
-    ReplicaChecks(Container container, Map<String, String> sessionUsers) {
+    ReplicaChecks(ContainerRuntime container, Map<String, String> sessionUsers) {
         this.container = container;
         this.sessionUsers = sessionUsers;
     }

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  * Messages wait meanwhile, because each would change the state for which the operations are encoded.
  */
 final class ResubmissionWork {
-    private final Container container;
+    private final ContainerRuntime container;
     private final BooleanSupplier connected;
     private List<Channel> channels = List.of();
     private Subscription hold = () -> {};
@@ -17,7 +17,7 @@ final class ResubmissionWork {
     private boolean interrupted;
 
     /** @param connected returns whether the connection still exists */
-    ResubmissionWork(Container container, BooleanSupplier connected) {
+    ResubmissionWork(ContainerRuntime container, BooleanSupplier connected) {
         this.container = container;
         this.connected = connected;
     }

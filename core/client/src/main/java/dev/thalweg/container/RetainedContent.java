@@ -18,7 +18,7 @@ final class RetainedContent {
     private RetainedContent() {}
 
     /** Returns a line for each place. It names the place and not the content, so that it can be logged. */
-    static List<String> of(Container container) throws ProtocolException {
+    static List<String> of(ContainerRuntime container) throws ProtocolException {
         Set<String> lines = new LinkedHashSet<>();
         for (Channel channel : container.stores.channels()) {
             SharedObject<?, ?> object = channel.object();
@@ -38,7 +38,7 @@ final class RetainedContent {
         return new ArrayList<>(lines);
     }
 
-    private static boolean hasQuotation(Container container, JsonObject comment) throws ProtocolException {
+    private static boolean hasQuotation(ContainerRuntime container, JsonObject comment) throws ProtocolException {
         Channel channel = container.stores.resolve(comment.string("text"));
         return channel != null && channel.object() instanceof SharedString text
                 && withoutMarkers(text.getText()).contains(withoutMarkers(comment.string("quote")));

@@ -49,7 +49,7 @@ final class ReturnedStates {
     }
 
     /** Offers a state of a container whose edits are complete. */
-    void ended(Container container, StoredCopy state) {
+    void ended(ContainerRuntime container, StoredCopy state) {
         for (UnsentEdit edit : state.unsent) {
             if (listener == null && edit.reason().equals(Reasons.placeDeleted())) {
                 unreceived = Failure.permanent(409, "the edit had no effect: " + edit.reason());
@@ -59,7 +59,7 @@ final class ReturnedStates {
     }
 
     /** Does the same without a failure for {@link #takeUnreceived}. */
-    void offer(Container container, StoredCopy state) {
+    void offer(ContainerRuntime container, StoredCopy state) {
         states.remove(state);
         if (!state.unsent.isEmpty()) {
             states.add(state);
@@ -80,7 +80,7 @@ final class ReturnedStates {
         }
     }
 
-    private void tell(Container container, StoredCopy state) {
+    private void tell(ContainerRuntime container, StoredCopy state) {
         Listener<? super ReturnedWork<Container>> told = listener;
         if (keeping == null) {
             states.remove(state);
@@ -101,7 +101,7 @@ final class ReturnedStates {
         }
     }
 
-    private static @Nullable Replay replay(Container container, StoredCopy state) {
+    private static @Nullable Replay replay(ContainerRuntime container, StoredCopy state) {
         try {
             return new Replay(container.services.withTypes(container.types), container.documentId(), container.schema,
                     state.upTo(state.end()));

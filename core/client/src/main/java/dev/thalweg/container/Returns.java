@@ -46,7 +46,7 @@ final class Returns {
         void ended(StoredCopy state);
 
         /** Called with the container that replaces this one. */
-        void continueIn(Container next);
+        void continueIn(ContainerRuntime next);
     }
 
     /** The edits of a withdrawn batch. There is at least one. */
@@ -99,7 +99,7 @@ final class Returns {
                 List<UnsentEdit> edits = new ArrayList<>();
                 for (PendingOp operation : batch.operations) {
                     if (!operation.automatic()) {
-                        edits.add(UnsentEdit.of(operation, ""));
+                        edits.add(PendingOp.unsent(operation, ""));
                     }
                 }
                 typed.put(batch.batchId, edits);
@@ -110,11 +110,11 @@ final class Returns {
     @Nullable
     Keeper keeper;
     final DeletedWork deletions;
-    private final Container container;
+    private final ContainerRuntime container;
     private @Nullable Run run;
     private @Nullable Run prepared;
 
-    Returns(Container container) {
+    Returns(ContainerRuntime container) {
         this.container = container;
         deletions = new DeletedWork(container, this);
     }
@@ -178,7 +178,7 @@ final class Returns {
     }
 
     /** Called when the container is replaced, with its edits that the next one has sent without an effect. */
-    void replaced(Container replacement, List<UnsentEdit> edits) {
+    void replaced(ContainerRuntime replacement, List<UnsentEdit> edits) {
         end();
         if (!edits.isEmpty()) {
             rejecting();
@@ -207,7 +207,7 @@ final class Returns {
         List<UnsentEdit> edits = new ArrayList<>();
         container.submissions.forEach(edit -> {
             if (!edit.automatic()) {
-                edits.add(UnsentEdit.of(edit, reason));
+                edits.add(PendingOp.unsent(edit, reason));
             }
         });
         return edits;
@@ -277,7 +277,8 @@ final class Returns {
     void returnUnplaced(List<PendingOp> edits, StoredCopy state) {
         Keeper keeping = keeper;
         state.unsent = new ArrayList<>();
-        deletions.select(edits, false).forEach(edit -> state.unsent.add(UnsentEdit.of(edit, Reasons.placeDeleted())));
+        deletions.select(edits, false).forEach(edit -> state.unsent.add(
+                PendingOp.unsent(edit, Reasons.placeDeleted())));
         if (keeping != null && !state.unsent.isEmpty()) {
             keeping.began(state);
             keeping.ended(state);
@@ -366,11 +367,11 @@ final class Returns {
     }
 
     /** Returns a closed container with the state of a replay. Without one, the current container is all there is. */
-    static Container document(@Nullable Replay replay, Container current, List<UnsentEdit> unsent) {
+    static ContainerRuntime document(@Nullable Replay replay, ContainerRuntime current, List<UnsentEdit> unsent) {
         if (replay == null) {
             return current;
         }
-        Container container = replay.result().container;
+        ContainerRuntime container = replay.result().container;
         StoredBlobs.makeReadable(container, unsent);
         container.parts.blobs.cache = current.parts.blobs.cache;
         container.dispose();

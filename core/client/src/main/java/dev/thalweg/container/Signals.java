@@ -19,10 +19,10 @@ final class Signals {
     /* The maximum nesting depth of the content. A signal adds 2 levels. */
     private static final int MAX_DEPTH = JsonLimits.DEFAULT.maxDepth() - 2;
 
-    private final Container container;
+    private final ContainerRuntime container;
     private int broadcasts;
 
-    Signals(Container container) {
+    Signals(ContainerRuntime container) {
         this.container = container;
     }
 

@@ -15,7 +15,7 @@ final class SimulatedEdit implements Draft, Ids {
     /* It differs from that of replicas, which would take the edits of trees for their own. */
     private static final String SESSION = "d7af7000-0000-4000-8000-000000000000";
 
-    private final Container container;
+    private final ContainerRuntime container;
     private int minimum;
     private @Nullable String nextId;
 
@@ -39,7 +39,7 @@ final class SimulatedEdit implements Draft, Ids {
     }
 
     @Override
-    public Container container() {
+    public ContainerRuntime container() {
         return container;
     }
 
@@ -64,7 +64,7 @@ final class SimulatedEdit implements Draft, Ids {
     @Override
     public SequencedMessage edit(Runnable edits, Container later) {
         List<PendingOp> operations = new ArrayList<>(container.submissions.collect(edits));
-        later.stores.aliases().forEach((alias, id) -> {
+        ContainerRuntime.of(later).stores.aliases().forEach((alias, id) -> {
             if (!container.stores.aliases().containsKey(alias) && container.stores.all().containsKey(id)) {
                 operations.add(new PendingOp.Alias(container.stores, alias, id, Creation.envelope("alias",
                         JsonObject.builder().put("internalId", id).put("alias", alias).build())));

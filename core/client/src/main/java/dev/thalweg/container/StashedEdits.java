@@ -18,13 +18,13 @@ final class StashedEdits {
      *
      * @return false if that is impossible
      */
-    static boolean apply(Container container, StoredOperation operation) {
+    static boolean apply(ContainerRuntime container, StoredOperation operation) {
         JsonObject envelope = operation.envelope();
         return apply(container, operation, envelope, StoredOperation.path(envelope));
     }
 
     /** Does the same with an envelope that has been parsed, and its path. */
-    static boolean apply(Container container, StoredOperation operation, JsonObject envelope, String path) {
+    static boolean apply(ContainerRuntime container, StoredOperation operation, JsonObject envelope, String path) {
         String text = operation.text;
         Submissions submissions = container.submissions;
         DataStores stores = container.stores;

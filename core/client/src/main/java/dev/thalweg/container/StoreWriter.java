@@ -285,7 +285,7 @@ final class StoreWriter {
     }
 
     private void compact(boolean idle) {
-        Container container = owner.container();
+        ContainerRuntime container = owner.container();
         StoredSummary base = copy.base;
         int end = copy.end();
         boolean due = failing ? copy.messages.size() >= MAX_UNWRITTEN_MESSAGES
@@ -303,7 +303,7 @@ final class StoreWriter {
         }
     }
 
-    private void fetchSummary(Container container) {
+    private void fetchSummary(ContainerRuntime container) {
         fetching = true;
         fetchAtBytes = 2 * slot.recordBytes;
         StoredSummaries.fetch(container, copy, new Outcome<>() {

@@ -46,7 +46,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         void onReturnedWork(Listener<? super ReturnedWork<Container>> listener);
     }
 
-    final Container container;
+    final ContainerRuntime container;
     final StoredBlobs blobs;
     /** Receives the messages, the batches and the unsent edits. */
     StoredCopy copy = new StoredCopy();
@@ -79,7 +79,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     private int acknowledgedAt;
     private int acknowledgedByOtherAt;
 
-    StoredBatches(Container container) {
+    StoredBatches(ContainerRuntime container) {
         this.container = container;
         submissions = container.submissions;
         pending = submissions.pending.batches;
@@ -301,7 +301,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
                 }
                 if (operation.owner() instanceof Channel channel && channel.quarantine() != null
                         && !operation.automatic()) {
-                    dropped.add(UnsentEdit.of(operation, "its channel is quarantined: " + channel.quarantine()));
+                    dropped.add(PendingOp.unsent(operation, "its channel is quarantined: " + channel.quarantine()));
                 }
             })), old.batchId);
             batch.reference = reference;

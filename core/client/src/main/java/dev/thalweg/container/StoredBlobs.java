@@ -34,7 +34,7 @@ final class StoredBlobs {
     /** Failed uploads in a row, each on a working connection, after which a blob counts as refused for now. */
     private static final int MAX_FAILURES = 3;
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final StoredBatches batches;
     /* The bytes by local id, until the blob is a part of the document. */
     private final Map<String, byte[]> waiting;
@@ -49,7 +49,7 @@ final class StoredBlobs {
     /* The uploads that began with a connection. The store has nothing of them. */
     private int running;
 
-    StoredBlobs(Container container, StoredBatches batches) {
+    StoredBlobs(ContainerRuntime container, StoredBatches batches) {
         this.container = container;
         this.batches = batches;
         waiting = container.parts.blobs.waiting;
@@ -286,7 +286,7 @@ final class StoredBlobs {
     }
 
     /** Lets a container read the blobs among unsent edits, whose handles it may have. */
-    static void makeReadable(Container container, List<UnsentEdit> unsent) {
+    static void makeReadable(ContainerRuntime container, List<UnsentEdit> unsent) {
         for (UnsentEdit edit : unsent) {
             String content = content(edit);
             if (content != null && container.parts.blobs.find(localId(edit)) == null) {

@@ -77,7 +77,7 @@ public final class StoredContainer {
      * @param restored the batches of a container that was built from the copy, or null if it was loaded
      */
     StoredContainer(StoredOpening opening, StoreSlot slot, List<StoreSlot> obsolete, StoredCopy copy,
-            Container container, @Nullable StoredBatches restored) {
+            ContainerRuntime container, @Nullable StoredBatches restored) {
         this.opening = opening;
         this.copy = copy;
         writer = new StoreWriter(this, slot, obsolete);
@@ -108,7 +108,7 @@ public final class StoredContainer {
     }
 
     /** Returns the current container. */
-    public Container container() {
+    public ContainerRuntime container() {
         return batches.container;
     }
 
@@ -196,7 +196,7 @@ public final class StoredContainer {
      * @throws IllegalStateException if the document no longer uses the store, or during a transaction
      */
     public void discardPending(Outcome<Boolean> outcome) {
-        Container previous = container();
+        ContainerRuntime previous = container();
         if (released || previous.transaction() != 0) {
             throw new IllegalStateException(released ? "the document is closed: open it again to discard its edits"
                     : "edits cannot be discarded during a transaction");
@@ -252,7 +252,7 @@ public final class StoredContainer {
 
     /* `loaded` is whether the container comes from the service, so that the copy does not describe it yet. */
     private void follow(boolean loaded) {
-        Container container = container();
+        ContainerRuntime container = container();
         batches.copy = copy;
         batches.owner = hooks;
         container.submissions.returns.keeper = new StoredReturns(batches, copy);
@@ -322,7 +322,8 @@ public final class StoredContainer {
             // A blob depends on no state, and the edits with its handle may have been sent.
             if (recreated || StoredBlobs.content(edit) == null) {
                 unsent.add(edit);
-            } else if (replacement.container().parts.blobs.find(StoredBlobs.localId(edit)) == null) {
+            } else if (ContainerRuntime.of(replacement.container())
+                    .parts.blobs.find(StoredBlobs.localId(edit)) == null) {
                 copy.addUnsent(List.of(StoredBlobs.deferred(edit, true)));
             }
         }
@@ -333,7 +334,7 @@ public final class StoredContainer {
             copy.keep(copy.upTo(copy.end()));
             copy.addUnsent(unsent);
         }
-        continueIn(new StoredBatches(replacement.container()), true);
+        continueIn(new StoredBatches(ContainerRuntime.of(replacement.container())), true);
         announce(new Replacement(replacement.container(), unsent));
         // It has connected before it was followed.
         if (helped == null && container().writable()) {
@@ -354,7 +355,7 @@ public final class StoredContainer {
 
     /* Reads ahead, so that all batches that the other client has sent by now need only one new container. */
     private void resolveConflict() {
-        Container previous = container();
+        ContainerRuntime previous = container();
         int at = copy.end();
         Consumer<List<SequencedMessage>> rebuild = page -> {
             if (previous.disposed()) {
@@ -383,7 +384,7 @@ public final class StoredContainer {
     }
 
     /* Continues in a container that is built from the copy. */
-    private void rebuild(Container previous, boolean connect, String reason) {
+    private void rebuild(ContainerRuntime previous, boolean connect, String reason) {
         int reported = copy.unsent.size();
         Replay replay = opening.replay(copy);
         try {
@@ -393,7 +394,7 @@ public final class StoredContainer {
                 continueIn(replay.result(), false);
                 container().submissions.forEach(edit -> {
                     if (StoredBatches.isWithheld(edit) && !edit.automatic()) {
-                        unsent.add(UnsentEdit.of(edit, StoredBatches.NOT_REPEATED));
+                        unsent.add(PendingOp.unsent(edit, StoredBatches.NOT_REPEATED));
                     }
                 });
                 PartAdditions.follow(container());
@@ -425,7 +426,7 @@ public final class StoredContainer {
 
     /** Called before each write. */
     void prepare() {
-        Container container = container();
+        ContainerRuntime container = container();
         // Writes are more frequent than bursts. The next one gets these keys.
         if (container.submissions.burst.operations.isEmpty()) {
             update();

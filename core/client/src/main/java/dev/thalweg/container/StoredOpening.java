@@ -246,7 +246,8 @@ final class StoredOpening {
                             + "; the store cannot be opened: " + unusable.message(), failure.retryable(),
                             failure.retryAfterMillis()));
                 }
-            }, container -> outcome.succeeded(new StoredContainer(this, own, taken, copy, container, null)));
+            }, container -> outcome
+                    .succeeded(new StoredContainer(this, own, taken, copy, ContainerRuntime.of(container), null)));
             if (restored == null) {
                 online.accept(loaded);
                 return;
@@ -254,7 +255,7 @@ final class StoredOpening {
             int storedAt = copy.end();
             StoredContainer stored = new StoredContainer(this, own, taken, copy, restored.container, restored);
             restored.container.connect();
-            PartAdditions.complete(restored.container, false, new Outcome<>() {
+            PartAdditions.complete(restored.container, false, new Outcome<Container>() {
                 @Override
                 public void succeeded(Container container) {
                     outcome.succeeded(stored);

@@ -55,5 +55,5 @@ final class StoredReturns implements Returns.Keeper {
 
     /* The store follows the next container by itself. */
     @Override
-    public void continueIn(Container next) {}
+    public void continueIn(ContainerRuntime next) {}
 }

@@ -31,7 +31,7 @@ final class StoredSummaries {
      * @return false if the program does not support a part that has changed since, or a structure cannot be
      *         summarized now
      */
-    static boolean summarize(Container container, StoredCopy copy, SummaryBase base) {
+    static boolean summarize(ContainerRuntime container, StoredCopy copy, SummaryBase base) {
         SequencedMessage last = container.history.last();
         if (last != null && (container.writer.refusal(base) != null
                 || container.stores.prepareSummary(base.sequenceNumber()) != null)) {
@@ -70,7 +70,7 @@ final class StoredSummaries {
     }
 
     /** Uses the service's latest summary, for a document that this program cannot summarize. */
-    static void fetch(Container container, StoredCopy copy, Outcome<Boolean> outcome) {
+    static void fetch(ContainerRuntime container, StoredCopy copy, Outcome<Boolean> outcome) {
         container.service().latestSummary(Outcome.<@Nullable StoredSummary>then(outcome, latest -> {
             try {
                 int covered = latest == null ? 0 : SummaryBase.of(latest).sequenceNumber();
@@ -91,7 +91,7 @@ final class StoredSummaries {
      * Reads the messages from the summary up to one that the copy has. That one proves that the summary belongs to the
      * history of the copy.
      */
-    private static void complete(Container container, StoredCopy copy, StoredSummary summary, int covered,
+    private static void complete(ContainerRuntime container, StoredCopy copy, StoredSummary summary, int covered,
             List<SequencedMessage> read, Outcome<Boolean> outcome) {
         int known = Math.max(covered, copy.start);
         int from = Math.min(covered, known - 1);

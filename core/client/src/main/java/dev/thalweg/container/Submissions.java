@@ -30,7 +30,7 @@ final class Submissions implements BatchOrder {
     /** The number of resubmitted batches up to which they are sent in one task, however long that takes. */
     private static final int MAX_UNINTERRUPTED_BATCHES = 16;
 
-    final Container container;
+    final ContainerRuntime container;
     private final Outbox outbox;
     final PendingState pending = new PendingState();
     final SendWindow window = new SendWindow(pending);
@@ -58,7 +58,7 @@ final class Submissions implements BatchOrder {
     private int lag;
     private boolean dirty;
 
-    Submissions(Container container) {
+    Submissions(ContainerRuntime container) {
         this.container = container;
         returns = new Returns(container);
         late = new LateEdits(container);

@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * proposal is sent. Edits are sent meanwhile, with the same reference sequence number.
  */
 final class Summarizer {
-    private final Container container;
+    private final ContainerRuntime container;
     private final Timers timers;
     private final double waitMillis;
     private @Nullable DocumentService service;
     private @Nullable SummaryBase base;
     private @Nullable Run run;
 
-    Summarizer(Container container) {
+    Summarizer(ContainerRuntime container) {
         this.container = container;
         timers = container.services.timers();
         waitMillis = container.services.options().summaryWaitMillis();
@@ -192,7 +192,7 @@ final class Summarizer {
         @Override
         public void succeeded(String handle) {
             if (end()) {
-                outcome.succeeded(SummaryReport.of(handle, writtenAt, tree));
+                outcome.succeeded(report(handle, writtenAt, tree));
             }
         }
 
@@ -219,6 +219,28 @@ final class Summarizer {
             if (hold != null) {
                 hold.cancel();
             }
+        }
+    }
+
+    private static SummaryReport report(String handle, int sequenceNumber, SummaryNode.Tree tree) {
+        int[] counts = new int[3];
+        count(tree, counts);
+        return new SummaryReport(handle, sequenceNumber, tree, counts[0], counts[1], counts[2]);
+    }
+
+    private static void count(SummaryNode node, int[] counts) {
+        switch (node) {
+            case SummaryNode.Tree tree -> {
+                for (SummaryNode entry : tree.entries().values()) {
+                    count(entry, counts);
+                }
+            }
+            case SummaryNode.Blob blob -> {
+                counts[0] += blob.content().length();
+                counts[1]++;
+            }
+            case SummaryNode.Handle handle -> counts[2]++;
+            case SummaryNode.Attachment attachment -> counts[2]++;
         }
     }
 }

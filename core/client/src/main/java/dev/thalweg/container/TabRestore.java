@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Completes the records of {@link TabWork} with the service's history, and replays them as those of a store. */
 final class TabRestore {
-    private final Container loaded;
+    private final ContainerRuntime loaded;
     private final Outcome<Container> outcome;
     /* The copies with pending batches, and the time of the last message of each, or 0. */
     private final List<StoredCopy> pending = new ArrayList<>();
@@ -26,7 +26,7 @@ final class TabRestore {
     private final StoredCopy history = new StoredCopy();
     private int oldest = Integer.MAX_VALUE;
 
-    TabRestore(Container loaded, Outcome<Container> outcome) {
+    TabRestore(ContainerRuntime loaded, Outcome<Container> outcome) {
         this.loaded = loaded;
         this.outcome = outcome;
     }
@@ -164,7 +164,7 @@ final class TabRestore {
     }
 
     private void continueIn(StoredBatches restored, StoredCopy copy) {
-        Container container = restored.container;
+        ContainerRuntime container = restored.container;
         container.connection.scopes = loaded.connection.scopes;
         container.connection.user = loaded.connection.user;
         container.connection.setReadOnly(loaded.connection.readOnly());
@@ -182,7 +182,7 @@ final class TabRestore {
         PartAdditions.complete(container, true, outcome);
     }
 
-    private void offer(Container container) {
+    private void offer(ContainerRuntime container) {
         ReturnedStates states = UnstoredReturns.of(container).returned;
         for (StoredCopy state : returned) {
             state.history = state.base == null ? null : state;

@@ -27,7 +27,7 @@ public final class TabWork {
     /** A program that always has an edit on its way would let the acknowledged batches grow without an end. */
     private static final int MAX_ACKNOWLEDGED = 1_000;
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final StoredBatches batches;
     private final StoredCopy copy;
     private final ReturnedStates returned;
@@ -42,7 +42,8 @@ public final class TabWork {
      *
      * @param changed is run whenever the work may have changed, also in the middle of an edit
      */
-    public TabWork(Container container, Runnable changed) {
+    public TabWork(Container document, Runnable changed) {
+        ContainerRuntime container = ContainerRuntime.of(document);
         this.container = container;
         this.changed = changed;
         batches = container.store instanceof StoredBatches restored ? restored : new StoredBatches(container);
@@ -65,7 +66,7 @@ public final class TabWork {
      * @param outcome receives a container that has caught up with the service; fails only if that does not fit its schema
      */
     public static void restore(Container loaded, List<JsonObject> records, Outcome<Container> outcome) {
-        new TabRestore(loaded, outcome).start(records);
+        new TabRestore(ContainerRuntime.of(loaded), outcome).start(records);
     }
 
     /** Returns whether a record has the format that {@link #restore} reads. */
@@ -154,7 +155,7 @@ public final class TabWork {
     }
 
     /** Returns what tells a document from another one that has had its id. */
-    static String identity(Container container) {
+    static String identity(ContainerRuntime container) {
         return StoredOperation.string(container.parts.metadata.value(), "telemetryDocumentId");
     }
 

@@ -20,7 +20,7 @@ final class TypingBurst {
     int interval;
     /** Newer than all pending batches, and older than the operations of the {@link Outbox}. */
     List<PendingOp> operations = new ArrayList<>();
-    private final Container container;
+    private final ContainerRuntime container;
     private @Nullable Subscription timer;
     private Subscription hold = () -> {};
     private int bytes;
@@ -31,7 +31,7 @@ final class TypingBurst {
     /* The series of the collected operations. */
     private int collected;
 
-    TypingBurst(Container container) {
+    TypingBurst(ContainerRuntime container) {
         this.container = container;
     }
 

@@ -1,7 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.dds.Handle;
-import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonValue;
 
 /**
@@ -13,18 +11,4 @@ import dev.thalweg.json.JsonValue;
  *                  for a blob that was added offline, an object whose {@code bytes} are its content in Base64
  * @param reason    a description for people
  */
-public record UnsentEdit(String path, JsonValue operation, String reason) {
-    static UnsentEdit of(PendingOp edit, String reason) {
-        return switch (edit) {
-            case PendingOp.Edit change -> new UnsentEdit(change.owner().path(), change.operation().toJson(), reason);
-            case PendingOp.Attach attach -> new UnsentEdit(attach.channel().path(), JsonNull.NULL, reason);
-            case PendingOp.AttachStore attach -> new UnsentEdit("/" + attach.store().id(), JsonNull.NULL, reason);
-            case PendingOp.Alias alias -> new UnsentEdit("/" + alias.storeId(), JsonNull.NULL, reason);
-            case PendingOp.Allocate ignored -> new UnsentEdit("/", JsonNull.NULL, reason);
-            case PendingOp.AttachBlob blob ->
-                    new UnsentEdit(Handle.blob(blob.localId()).path(), JsonNull.NULL, reason);
-            case PendingOp.Stored stored -> stored.operation().unsent(reason);
-            case PendingOp.Repeated repeated -> of(repeated.edit(), reason);
-        };
-    }
-}
+public record UnsentEdit(String path, JsonValue operation, String reason) {}

@@ -19,16 +19,16 @@ final class UnstoredReturns implements Returns.Keeper {
     /** Returns the {@link StoredCopy#history} of the state at a sequence number. */
     IntFunction<@Nullable StoredCopy> history = sequenceNumber -> null;
 
-    private final Container container;
+    private final ContainerRuntime container;
 
-    private UnstoredReturns(Container container, ReturnedStates returned) {
+    private UnstoredReturns(ContainerRuntime container, ReturnedStates returned) {
         this.container = container;
         this.returned = returned;
         container.submissions.returns.keeper = this;
     }
 
     /** Returns the keeper of a container, which collects its returned work from the first call on. */
-    static UnstoredReturns of(Container container) {
+    static UnstoredReturns of(ContainerRuntime container) {
         return container.submissions.returns.keeper instanceof UnstoredReturns keeper ? keeper
                 : new UnstoredReturns(container, new ReturnedStates());
     }
@@ -110,7 +110,7 @@ final class UnstoredReturns implements Returns.Keeper {
     }
 
     @Override
-    public void continueIn(Container next) {
+    public void continueIn(ContainerRuntime next) {
         var unused = new UnstoredReturns(next, returned);
     }
 }

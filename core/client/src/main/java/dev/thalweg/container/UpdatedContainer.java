@@ -28,7 +28,7 @@ final class UpdatedContainer implements LatestState {
     private final DocumentService service;
     /* The operations after the summary that may contain a comment, in order. */
     private final List<SequencedMessage> comments = new ArrayList<>();
-    private @Nullable Container container;
+    private @Nullable ContainerRuntime container;
     private String summary = "";
     private long bytes;
 
@@ -48,7 +48,7 @@ final class UpdatedContainer implements LatestState {
     }
 
     /** Sets the container when it has been loaded. */
-    UpdatedContainer of(Container loaded) {
+    UpdatedContainer of(ContainerRuntime loaded) {
         container = loaded;
         SummaryBase base = Objects.requireNonNull(loaded.history.base());
         summary = base.handle();
@@ -57,7 +57,7 @@ final class UpdatedContainer implements LatestState {
     }
 
     @Override
-    public Container container() {
+    public ContainerRuntime container() {
         return Objects.requireNonNull(container);
     }
 
@@ -121,7 +121,7 @@ final class UpdatedContainer implements LatestState {
 
     /* Applies a new message. Returns false if a message does not belong to the history of the container. */
     private boolean process(SequencedMessage message) {
-        Container state = container();
+        ContainerRuntime state = container();
         if (message.sequenceNumber() > state.sequenceNumber()) {
             receiving(message);
             state.deltas.receiveChecked(message);

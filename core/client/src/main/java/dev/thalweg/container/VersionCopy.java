@@ -32,7 +32,7 @@ final class VersionCopy {
      * @throws ProtocolException if this program does not support a part whose sequence numbers must change, or that has
      *                           changed since the summary
      */
-    static void restart(Container container, StoredSummary stored) throws ProtocolException {
+    static void restart(ContainerRuntime container, StoredSummary stored) throws ProtocolException {
         String refusal = container.writer.refusal(SummaryBase.of(stored));
         if (refusal != null) {
             throw new ProtocolException(refusal);
@@ -51,7 +51,7 @@ final class VersionCopy {
     }
 
     /** Returns the content after {@link #restart}, in which attachment blobs are represented by their ids. */
-    static SummaryNode.Tree write(Container container, StoredSummary stored) throws ProtocolException {
+    static SummaryNode.Tree write(ContainerRuntime container, StoredSummary stored) throws ProtocolException {
         Map<String, SummaryNode> entries = new LinkedHashMap<>(container.writer.create().entries());
         if (container.parts.blobs.changedAt() > 0) {
             entries.put(DocumentFormat.BLOBS, container.parts.blobs.write());

@@ -49,7 +49,7 @@ final class Withdrawing {
         Withdrawal<?, ?> withdrawal;
     }
 
-    private final Container container;
+    private final ContainerRuntime container;
     private final Submissions submissions;
     private final Map<Channel, Edited> channels = new LinkedHashMap<>();
     private final List<UnsentEdit> edits = new ArrayList<>();
@@ -70,13 +70,13 @@ final class Withdrawing {
     /* The number of the newest batch with an undo that would have written a withdrawn value again. */
     private int corrected;
 
-    private Withdrawing(Container container) {
+    private Withdrawing(ContainerRuntime container) {
         this.container = container;
         submissions = container.submissions;
     }
 
     /** Withdraws the oldest batch, or all if there is no rejection. */
-    static void run(Container container, @Nullable Rejection rejection) {
+    static void run(ContainerRuntime container, @Nullable Rejection rejection) {
         run(container, rejection, 1);
     }
 
@@ -87,14 +87,14 @@ final class Withdrawing {
      * @param count     the number of batches that were joined to that one, or 0 for the {@linkplain LateEdits late} ones
      *                  with the rejection's code instead
      */
-    static void run(Container container, @Nullable Rejection rejection, int count) {
+    static void run(ContainerRuntime container, @Nullable Rejection rejection, int count) {
         container.flush();
         container.inbound.withDelayedTasks(() -> new Withdrawing(container).withdraw(rejection, count));
         container.submissions.notifyIfSaved();
     }
 
     /** Withdraws the batches of {@link StoredCopy#rejected}, which have been reported already. */
-    static void repeat(Container container, List<String> ids) {
+    static void repeat(ContainerRuntime container, List<String> ids) {
         Withdrawing withdrawing = new Withdrawing(container);
         withdrawing.stored = ids;
         container.inbound.withDelayedTasks(() -> withdrawing.withdraw(null, 0));
@@ -306,7 +306,7 @@ final class Withdrawing {
             return false;
         }
         List<String> used = new ArrayList<>();
-        used.add(UnsentEdit.of(operation, "").path());
+        used.add(PendingOp.unsent(operation, "").path());
         // The edit of a tree has copies of removed nodes, which are written anew without the withdrawn edits.
         String copies = operation.owner() instanceof Channel channel && channel.recognizes() ? "refreshers" : null;
         for (Handle handle : EncodedHandles.outside(copies, JsonValue.of(operation.knownText()))) {
@@ -327,7 +327,7 @@ final class Withdrawing {
         for (int i = 0; i < indexes.size(); i++) {
             PendingOp operation = batch.operations.get(i);
             String late = LateEdits.code(operation);
-            UnsentEdit unsent = UnsentEdit.of(operation,
+            UnsentEdit unsent = PendingOp.unsent(operation,
                     reason != null ? reason : late != null ? LateCheck.reason(late) : NEEDS);
             if (!operation.automatic()) {
                 edits.add(unsent);

@@ -122,12 +122,12 @@ class AutomaticSummariesTest {
         rig.new Raw().submit("{\"type\":\"unheard-of\",\"contents\":{}}", null);
         Peer stock = rig.join(stock());
         String before = a.container.clientId();
-        assertThat(a.container.election.elected()).isTrue();
+        assertThat(ContainerRuntime.of(a.container).election.elected()).isTrue();
         edit(a, 12);
         rig.service.advance(20_000);
         assertThat(a.container.clientId()).isNotNull().isNotEqualTo(before);
         assertThat(a.container.connectionState()).isEqualTo(ConnectionState.CONNECTED);
-        assertThat(a.container.election.elected()).isFalse();
+        assertThat(ContainerRuntime.of(a.container).election.elected()).isFalse();
         assertThat(summaries(a)).isZero();
         Rig.assertSame(a, stock);
     }
@@ -155,7 +155,7 @@ class AutomaticSummariesTest {
         edit(stock, 20);
         rig.service.advance(1_000);
         assertThat(a.container.clientId()).isNotNull().isNotEqualTo(before);
-        assertThat(a.container.election.elected()).isFalse();
+        assertThat(ContainerRuntime.of(a.container).election.elected()).isFalse();
         Rig.assertSame(a, stock);
     }
 

@@ -107,7 +107,7 @@ class BatchTest {
         Rig.Raw raw = rig.new Raw();
         raw.submit(increment(1), "{\"batch\":true}", increment(2), null, increment(3), "{\"batch\":false}");
         assertThat(a.sandbags().value()).isEqualTo(6);
-        assertThat(a.container.inbound.insideBatch()).isFalse();
+        assertThat(ContainerRuntime.of(a.container).inbound.insideBatch()).isFalse();
         Rig.assertSame(a, rig.join());
     }
 

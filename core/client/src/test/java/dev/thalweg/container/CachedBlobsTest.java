@@ -127,7 +127,7 @@ class CachedBlobsTest {
     void aDeletedDocumentLeavesNoBlobs() {
         upload(first.container(), (byte) 1);
         assertThat(cached()).hasSize(1);
-        first.container().connection.close(Failure.permanent(404, "deleted"));
+        ContainerRuntime.of(first.container()).connection.close(Failure.permanent(404, "deleted"));
         rig.service.advance(1_000);
         assertThat(device.streams()).isEmpty();
     }

@@ -116,7 +116,8 @@ class ChangedHistoryRandomTest {
                 Container container = device.peer.container;
                 assertThat(container.disposed()).as("%s", device.peer.events(ContainerEvent.Closed.class)).isFalse();
                 for (String key : device.peer.gauges().keys()) {
-                    assertThat(container.parts.metadata.sameDocument(origins.getOrDefault(key, new DocumentMetadata())
+                    assertThat(ContainerRuntime.of(container)
+                            .parts.metadata.sameDocument(origins.getOrDefault(key, new DocumentMetadata())
                             .value())).as("%s belongs to this document", key).isTrue();
                 }
                 if (container.connectionState() == ConnectionState.CONNECTED && !container.dirty()
@@ -141,7 +142,7 @@ class ChangedHistoryRandomTest {
             void edit() {
                 if (!peer.container.readOnly()) {
                     String key = "<" + origins.size() + ">";
-                    origins.put(key, peer.container.parts.metadata);
+                    origins.put(key, ContainerRuntime.of(peer.container).parts.metadata);
                     expected.add(key);
                     peer.set(key, 1);
                     peer.sandbags().increment(1);

@@ -35,7 +35,7 @@ class ChannelIdsTest {
     }
 
     private static DataStore root(Container container) {
-        return container.stores.all().values().iterator().next();
+        return ContainerRuntime.of(container).stores.all().values().iterator().next();
     }
 
     private static String successor(String id) {
@@ -118,7 +118,7 @@ class ChannelIdsTest {
     void anIdThatAnotherClientHasTakenIsSkipped() {
         Peer ada = rig.create();
         String taken = successor(create(ada.container));
-        ada.container.stores.create(root(ada.container), taken, SharedMap.TYPE, 0);
+        ContainerRuntime.of(ada.container).stores.create(root(ada.container), taken, SharedMap.TYPE, 0);
 
         assertThat(create(ada.container)).doesNotStartWith(taken.substring(0, PREFIX));
     }
@@ -129,7 +129,7 @@ class ChannelIdsTest {
         Peer ben = rig.join();
         String first = create(ada.container);
         rig.service.settle();
-        ben.container.stores.channelIds.last = first;
+        ContainerRuntime.of(ben.container).stores.channelIds.last = first;
 
         SharedMap his = ben.container.create(SharedMap.TYPE);
         his.set("author", JsonValue.of("Ben"));

@@ -15,7 +15,7 @@ class DocumentFormatTest {
     @Test
     void newDocumentHasFluidsFormat() throws Exception {
         Container container = Container.create(rig.services(rig.service.link(), ContainerServices.WRITER), Rig.SCHEMA);
-        SummaryNode.Tree tree = container.writer.create();
+        SummaryNode.Tree tree = ContainerRuntime.of(container).writer.create();
 
         assertThat(tree.entries().keySet()).containsExactly(".channels", ".metadata", ".aliases", ".electedSummarizer");
         assertThat(tree.text(".aliases")).isEqualTo("[[\"rootDOId\",\"A\"]]");

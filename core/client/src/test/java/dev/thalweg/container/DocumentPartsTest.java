@@ -33,7 +33,7 @@ class DocumentPartsTest {
         assertThat(first.text(".idCompressor")).startsWith("\"AAAAAAAAAEAAAAAAAAAAAAAAAAAAAPA/AAAAAAAA8D8ikUn5");
         SummaryNode.Tree second = summarize(s).tree();
         assertThat(second.get(".idCompressor")).isEqualTo(new SummaryNode.Handle("/.idCompressor", true));
-        assertThat(Objects.requireNonNull(rig.join().container.parts.ids).write())
+        assertThat(Objects.requireNonNull(ContainerRuntime.of(rig.join().container).parts.ids).write())
                 .isEqualTo(first.text(".idCompressor"));
     }
 
@@ -207,7 +207,7 @@ class DocumentPartsTest {
         SummaryNode.Tree channel = new SummaryBuilder().put("header", new SummaryNode.Attachment("00"))
                 .text(".attributes", "{\"type\":\"https://graph.microsoft.com/types/map\"}").build();
         Peer a = rig.create();
-        a.container.stores.load("X", new SummaryBuilder().put(".channels",
+        ContainerRuntime.of(a.container).stores.load("X", new SummaryBuilder().put(".channels",
                 new SummaryBuilder().put("m", channel).build()).text(".component", "{}").build(), 1);
         assertThat(a.container.quarantined()).containsOnlyKeys("/X/m");
         assertThat(a.events(ContainerEvent.ChannelQuarantined.class)).hasSize(1);

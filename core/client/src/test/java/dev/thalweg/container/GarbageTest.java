@@ -126,7 +126,8 @@ class GarbageTest {
 
         assertThat(List.of(ada.handle(one), ada.handle(two), store, image, copy)).noneMatch(this::exists);
         assertThat(List.of(ada.handle(root), ada.handle(kept), keptStore, original)).allMatch(this::exists);
-        assertThat(replica.container.parts.blobs.write().entries().keySet()).containsExactly("0", ".redirectTable");
+        assertThat(ContainerRuntime.of(replica.container).parts.blobs.write().entries().keySet())
+                .containsExactly("0", ".redirectTable");
         assertThat(state().due(1e9, AFTER)).isFalse();
     }
 

@@ -21,7 +21,7 @@ class LateConnectionTest {
     private final List<String> requests = new ArrayList<>();
 
     private Peer loadWithoutConnecting() {
-        rig.found(rig.detached().container.writer.create());
+        rig.found(ContainerRuntime.of(rig.detached().container).writer.create());
         rig.front = link -> new ServiceFactory() {
             @Override
             public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {

@@ -43,7 +43,7 @@ class LazyChannelsTest {
     }
 
     private static boolean isDeferred(Peer peer, String path) {
-        return Objects.requireNonNull(peer.container.stores.resolve(path)).isDeferred();
+        return Objects.requireNonNull(ContainerRuntime.of(peer.container).stores.resolve(path)).isDeferred();
     }
 
     private void summarize() {
@@ -240,7 +240,7 @@ class LazyChannelsTest {
 
     @Test
     void aDamagedStructureIsQuarantinedWhicheverWayItIsFirstAskedFor() {
-        rig.found(damaged(author.container.writer.create()));
+        rig.found(damaged(ContainerRuntime.of(author.container).writer.create()));
 
         assertThat(rig.join().container.quarantined()).containsOnlyKeys(first);
         assertThat(rig.join().container.resolve(new Handle(first))).isInstanceOf(Resolved.Foreign.class);

@@ -170,7 +170,7 @@ class MissingPartsTest {
         summarizer.container.summarize(summary);
         rig.service.advance(10_000);
         assertThat(summary.get().sequenceNumber()).isPositive();
-        assertThat(rig.join().container.stores.all()).hasSize(1);
+        assertThat(ContainerRuntime.of(rig.join().container).stores.all()).hasSize(1);
     }
 
     @Test

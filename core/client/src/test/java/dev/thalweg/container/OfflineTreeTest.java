@@ -316,7 +316,7 @@ class OfflineTreeTest {
             if (event instanceof ContainerEvent.ConnectionChanged changed
                     && changed.state() == ConnectionState.CONNECTED
                     && waiting.isEmpty()) {
-                waiting.add(ada.container.submissions.pending.waiting.size());
+                waiting.add(ContainerRuntime.of(ada.container).submissions.pending.waiting.size());
                 notes(ada).get(EDITS - 1).set("text", text("latest"));
                 if (losesConnection) {
                     ada.container.disconnect();
@@ -392,7 +392,7 @@ class OfflineTreeTest {
         DeletingKernel kernel = Objects.requireNonNull(ChannelDriver.deleting(tree(ada)));
         List<Boolean> deleted = new ArrayList<>();
         ada.container.subscribe(event -> {
-            int remoteAt = Objects.requireNonNull(ada.container.stores.of(tree(ada))).remoteAt();
+            int remoteAt = Objects.requireNonNull(ContainerRuntime.of(ada.container).stores.of(tree(ada))).remoteAt();
             if (event instanceof ContainerEvent.Sequenced done && done.message().sequenceNumber() == remoteAt) {
                 deleted.add(kernel.hasDeleted(remoteAt));
             }

@@ -63,7 +63,7 @@ class OpCompressorTest {
         assertThat(contents(messages.get(messages.size() - 1))).endsWith("\"totalChunks\":" + messages.size()
                 + ",\"originalCompression\":\"lz4\",\"originalMetadata\":{\"groupedOpCount\":2},"
                 + "\"originalType\":\"component\"}}");
-        assertThat(a.container.submissions.insideChunks()).isFalse();
+        assertThat(ContainerRuntime.of(a.container).submissions.insideChunks()).isFalse();
         Rig.assertSame(a, b, rig.join());
     }
 
@@ -175,7 +175,7 @@ class OpCompressorTest {
         rig.service.settle();
         assertThat(a.events(ContainerEvent.OperationUnreadable.class)).hasSize(1);
         assertThat(a.events(ContainerEvent.OperationUnreadable.class).get(0).reason()).contains("after 1 chunks");
-        assertThat(a.container.parts.chunks.write()).isNull();
+        assertThat(ContainerRuntime.of(a.container).parts.chunks.write()).isNull();
         Rig.assertSame(a, rig.join());
     }
 

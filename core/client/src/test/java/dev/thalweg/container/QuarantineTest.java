@@ -163,7 +163,8 @@ class QuarantineTest {
         Container.load(rig.services(rig.service.link(), ContainerServices.WRITER), rig.documentId, Rig.SCHEMA, box);
         rig.service.settle();
         assertThat(box.get().channel("/mine/m", dev.thalweg.dds.map.SharedMap.TYPE).has("before")).isTrue();
-        assertThat(box.get().stores.all().get("S").component()).contains("\"isRootDataStore\":true");
+        assertThat(ContainerRuntime.of(box.get()).stores.all().get("S").component())
+                .contains("\"isRootDataStore\":true");
     }
 
     private static String blob(String path, String escaped) {

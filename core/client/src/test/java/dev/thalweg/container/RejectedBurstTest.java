@@ -35,8 +35,8 @@ class RejectedBurstTest {
 
     @BeforeEach
     void limitTheText() {
-        ada.batchOrder().setTypingInterval(500);
-        program.container().batchOrder().setTypingInterval(500);
+        ContainerRuntime.of(ada).batchOrder().setTypingInterval(500);
+        ContainerRuntime.of(program.container()).batchOrder().setTypingInterval(500);
         ada.onReturnedWork(returned::add);
         rig.service.rule(EditRule.of(DocumentType.of(MarkedEdit.SCHEMA), id -> true, edit -> {
             int length = letters(edit.after()).length();

@@ -157,7 +157,7 @@ class RepeatedEditsTest {
         List<JsonValue> encoded = new ArrayList<>();
 
         assertThat(kernel.prepareResubmission(encoded::add)).isTrue();
-        assertThat(ada.container.restores.reconcile()).isFalse();
+        assertThat(ContainerRuntime.of(ada.container).restores.reconcile()).isFalse();
         assertThat(kernel.prepareResubmission(encoded::add)).isTrue();
         assertThat(encoded).hasSize(1);
     }
@@ -265,7 +265,7 @@ class RepeatedEditsTest {
         program.container().disconnect();
         root(program.container()).insert(0, List.of(TreeContent.of("dropped")));
         program.store();
-        StoredCopy copy = ((StoredBatches) program.container().store).copy;
+        StoredCopy copy = ((StoredBatches) ContainerRuntime.of(program.container()).store).copy;
         program.kill();
         upgrade("due");
         rig.service.log(rig.documentId).stream().skip(copy.end()).forEach(copy.messages::add);
@@ -273,7 +273,8 @@ class RepeatedEditsTest {
         earlier.disconnect();
         root(earlier).remove(0, 1);
         earlier.flush();
-        List<StoredOperation> removal = earlier.submissions.pending.batches.getFirst().operations.stream()
+        List<StoredOperation> removal = ContainerRuntime.of(earlier).submissions.pending.batches.getFirst()
+                .operations.stream()
                 .map(StoredOperation::of).toList();
         copy.batches.add(new StoredBatch("earlier_[1]", copy.end(), copy.end(), copy.end(), removal));
 

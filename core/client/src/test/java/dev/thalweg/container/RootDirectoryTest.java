@@ -42,7 +42,7 @@ class RootDirectoryTest {
         rig.service.settle();
         assertThat(b.get("k")).isEqualTo(JsonValue.of(1));
         SharedDirectory root = (SharedDirectory) Objects
-                .requireNonNull(b.container.stores.resolve("/rootDOId/root")).object();
+                .requireNonNull(ContainerRuntime.of(b.container).stores.resolve("/rootDOId/root")).object();
         Directory objects = Objects.requireNonNull(root).getSubDirectory("initial-objects-key");
         assertThat(Objects.requireNonNull(objects).keys()).containsExactly("gauges", "sandbags");
         root.set("title", JsonValue.of("x"));

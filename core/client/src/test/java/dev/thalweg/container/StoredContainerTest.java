@@ -207,7 +207,8 @@ class StoredContainerTest {
     @Test
     void batchesOfSeveralMessagesAreRecognized() {
         Container plain = rig.detached().container;
-        plain.parts.metadata.load(plain.parts.metadata.value().with("documentSchema", JsonObject.EMPTY));
+        ContainerRuntime.of(plain).parts.metadata.load(ContainerRuntime.of(plain).parts.metadata.value()
+                .with("documentSchema", JsonObject.EMPTY));
         first.kill();
         plain.attach(Outcome.ignored());
         rig.service.settle();
@@ -348,7 +349,7 @@ class StoredContainerTest {
         editOfflineAndDie();
         rig.recreate();
         Program second = device.open(false);
-        second.container().store.onReplacement(replacement -> replacement.container().dispose());
+        ContainerRuntime.of(second.container()).store.onReplacement(replacement -> replacement.container().dispose());
         second.link.restore();
         rig.service.advance(60_000);
         assertThat(closure(second).code()).isEqualTo(410);
@@ -500,7 +501,7 @@ class StoredContainerTest {
 
     @Test
     void theLastKnownRightIsStored() {
-        first.container().connection.setReadOnly(true);
+        ContainerRuntime.of(first.container()).connection.setReadOnly(true);
         first.store();
         first.kill();
         assertThat(device.open(false).container().readOnly()).isTrue();
@@ -527,7 +528,7 @@ class StoredContainerTest {
     void aRightThatWasGivenBackReplacesTheStoredOne() {
         first.link.cut();
         counter(first).increment(1);
-        first.container().connection.setReadOnly(true);
+        ContainerRuntime.of(first.container()).connection.setReadOnly(true);
         first.store();
         first.kill();
         Program second = device.open(false);

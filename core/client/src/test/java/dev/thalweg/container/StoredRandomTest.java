@@ -297,7 +297,7 @@ class StoredRandomTest {
                 }
             } else {
                 MarkedEdit kind = action < 5 ? typing : action < 7 ? planting : action == 7 ? counting
-                        : action == 8 && !container.connection.sends() ? attaching
+                        : action == 8 && !ContainerRuntime.of(container).connection.sends() ? attaching
                                 : MarkedEdit.ALL.get(chance.below(MarkedEdit.ALL.size()));
                 Edit edit = next(kind);
                 kind.make().accept(container, edit.mark);

@@ -104,7 +104,7 @@ class TreeLimitsTest {
     private Peer openWithVersion9(String blob) throws ProtocolException {
         Peer creator = rig.detached();
         tree(creator).initialize(SCHEMA, lists(0));
-        rig.found((SummaryNode.Tree) withVersion9(creator.container.writer.create(), TREE + blob));
+        rig.found((SummaryNode.Tree) withVersion9(ContainerRuntime.of(creator.container).writer.create(), TREE + blob));
         return rig.join();
     }
 
@@ -213,8 +213,8 @@ class TreeLimitsTest {
         assertThat(late.sandbags().value()).isEqualTo(2);
         assertThat(late.container.quarantined()).containsOnlyKeys("/A/_C");
         assertThat(late.container.quarantined().get("/A/_C")).contains(reason);
-        assertThat(late.container.stores.resolve("/A/_C").unread())
-                .isEqualTo(ada.container.stores.resolve("/A/_C").unread());
+        assertThat(ContainerRuntime.of(late.container).stores.resolve("/A/_C").unread())
+                .isEqualTo(ContainerRuntime.of(ada.container).stores.resolve("/A/_C").unread());
 
         sendInGroup("_C", removalAt(0));
         assertThat(late.sandbags().value()).isEqualTo(5);

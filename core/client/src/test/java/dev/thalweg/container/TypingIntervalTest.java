@@ -35,8 +35,8 @@ class TypingIntervalTest {
 
     @BeforeEach
     void setInterval() {
-        ada.batchOrder().setTypingInterval(INTERVAL);
-        program.container().batchOrder().setTypingInterval(INTERVAL);
+        ContainerRuntime.of(ada).batchOrder().setTypingInterval(INTERVAL);
+        ContainerRuntime.of(program.container()).batchOrder().setTypingInterval(INTERVAL);
     }
 
     private static SharedString text(Container container) {

@@ -99,7 +99,7 @@ class UnsentWorkTest {
         first.container().disconnect();
         first.container().connect();
         // Until the new container has taken the edit, which is still on its way then.
-        while (first.container().submissions.pending.count() > 0) {
+        while (ContainerRuntime.of(first.container()).submissions.pending.count() > 0) {
             if (!rig.service.step()) {
                 rig.timers.advance(1);
             }
@@ -176,7 +176,7 @@ class UnsentWorkTest {
         discard(first);
         assertThat(text(first.container())).isEqualTo("sent");
         assertThat(first.container().dirty()).isFalse();
-        assertThat(first.container().connection.wanted).isFalse();
+        assertThat(ContainerRuntime.of(first.container()).connection.wanted).isFalse();
         assertThat(device.streams()).hasSize(1);
         get(first.container(), SharedString.TYPE).insertText(0, "new ");
         first.store();
@@ -251,7 +251,7 @@ class UnsentWorkTest {
         rig.service.advance(60_000);
         rig.service.leaveIdle(1_000);
         rig.service.advance(600_000);
-        assertThat(first.container().connection.sends()).as("after refused attempts").isFalse();
+        assertThat(ContainerRuntime.of(first.container()).connection.sends()).as("after refused attempts").isFalse();
         device.refusedBlobs.clear();
         rig.service.advance(300_000);
         assertThat(first.opened.get().refusedBlob()).isNull();

@@ -1,6 +1,7 @@
 package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerRuntime;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -56,13 +57,13 @@ final class Change {
         this.seen = seen;
         decidedAfter = seen;
         followsPending = container.dirty();
-        previousBatch = container.batchOrder().latest();
+        previousBatch = ContainerRuntime.of(container).batchOrder().latest();
     }
 
     /** Adds what the user has seen it do. */
     void complete(View result) {
         after = result;
-        lastBatch = container.batchOrder().latest();
+        lastBatch = ContainerRuntime.of(container).batchOrder().latest();
         before.without(after).stream().map(View.Entry::name).filter(name -> !resolves.contains(name))
                 .forEach(removes::add);
         after.without(before).forEach(entry -> adds.add(entry.name()));

@@ -2,6 +2,7 @@ package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerRuntime;
 import dev.thalweg.container.RejectedEdit;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -126,7 +127,7 @@ final class Intents {
 
     /** Checks that the service had a reason to reject this very edit, and takes it back. */
     void rejected(RejectedEdit edit) {
-        int batch = tab.container.batchOrder().rejected();
+        int batch = ContainerRuntime.of(tab.container).batchOrder().rejected();
         Change known = pending.stream().filter(change -> change.hasBatch(tab.container, batch)).findFirst()
                 .orElse(null);
         Link.Refusal refusal = tab.link.refusals.get(edit.reason());
@@ -152,7 +153,7 @@ final class Intents {
                 || candidates.stream().anyMatch(change -> isForbidden(change, edit.reason(), refusal)));
         oracle.require(justified, Invariant.PERMITTED_IS_ACCEPTED,
                 () -> "an edit of " + tab + " was rejected: " + edit.reason());
-        if (known != null && tab.container.batchOrder().latest() - batch < 16) {
+        if (known != null && ContainerRuntime.of(tab.container).batchOrder().latest() - batch < 16) {
             withdraw(known);
         } else if (!tab.isDraft) {
             // Of many pending batches, all that the token does not permit are taken back at once.

@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerRuntime;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.TreeTypes;
@@ -31,7 +31,7 @@ final class Catalog {
             Comments comments, DocumentObjects objects) {
         /* Only the JavaScript API has this option. */
         void setTypingInterval(int millis) {
-            ((Container) new DirectFieldAccessor(objects).getPropertyValue("container")).batchOrder()
+            ((ContainerRuntime) new DirectFieldAccessor(objects).getPropertyValue("container")).batchOrder()
                     .setTypingInterval(millis);
         }
     }
