@@ -1,6 +1,6 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.container.internal.LatestState;
+import dev.thalweg.container.UpdatedContainer;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.schema.DocumentType;
 import java.util.concurrent.CompletableFuture;
@@ -16,14 +16,14 @@ final class BorrowedState<T> implements AutoCloseable {
     private final JvmPlatform platform;
     private final KeptStates states;
     private final KeptStates.Key key;
-    private final LatestState state;
+    private final UpdatedContainer state;
     private final T value;
     private final int sequenceNumber;
     /* Used on the client's thread. */
     private boolean closed;
 
     /** Called on the client's thread. */
-    BorrowedState(JvmPlatform platform, KeptStates states, KeptStates.Key key, LatestState state,
+    BorrowedState(JvmPlatform platform, KeptStates states, KeptStates.Key key, UpdatedContainer state,
             DocumentType<T> type) {
         this.platform = platform;
         this.states = states;

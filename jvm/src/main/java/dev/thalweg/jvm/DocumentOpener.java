@@ -4,8 +4,8 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.NamedDocuments;
+import dev.thalweg.container.OpenDraft;
 import dev.thalweg.container.StoredContainer;
-import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
@@ -217,7 +217,7 @@ final class DocumentOpener {
     <T> CompletableFuture<Draft<T>> draft(String idOrUrl, @Nullable Integer sequenceNumber, DocumentType<T> type) {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> {
-            Outcome<Mergeable> opened = Outcome.then(outcome,
+            Outcome<OpenDraft> opened = Outcome.then(outcome,
                     copy -> outcome.succeeded(kept(end -> new Draft<>(platform, copy, type, counted(idOrUrl, end)))));
             if (sequenceNumber == null) {
                 versions.draft(type.schema(), opened);

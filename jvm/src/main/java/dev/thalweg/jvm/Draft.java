@@ -1,6 +1,6 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.container.internal.Mergeable;
+import dev.thalweg.container.OpenDraft;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.schema.DocumentType;
@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the data types in it
  */
 public final class Draft<T> extends ContainerDocument<T> {
-    private final Mergeable copy;
+    private final OpenDraft copy;
     /* Lets the calls of close() continue that wait for the end of a merge. */
     private final List<Runnable> closing = new ArrayList<>();
 
-    Draft(JvmPlatform platform, Mergeable copy, DocumentType<T> type, Runnable onEnd) {
+    Draft(JvmPlatform platform, OpenDraft copy, DocumentType<T> type, Runnable onEnd) {
         super(platform, copy.container(), null, type, onEnd);
         this.copy = copy;
     }

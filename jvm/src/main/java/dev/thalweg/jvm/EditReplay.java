@@ -1,9 +1,9 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.Quorum;
-import dev.thalweg.container.internal.Replica;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.SummaryVersion;
@@ -43,7 +43,7 @@ final class EditReplay {
 
     /** A replica, and what shows that the service still has its history. */
     private static final class Followed {
-        final Replica replica;
+        final ContainerReplica replica;
         /* A projection that is started again under its name may have other handlers. */
         final EditFollower follower;
         final EditFollower.Document document;
@@ -54,7 +54,7 @@ final class EditReplay {
         /* The point after which edits have not been delivered completely, or -1 if all have. */
         int undelivered = -1;
 
-        Followed(Replica replica, EditFollower follower, EditFollower.Document document, double created,
+        Followed(ContainerReplica replica, EditFollower follower, EditFollower.Document document, double created,
                 List<SequencedMessage> naming, SummaryVersion summary) {
             this.follower = follower;
             this.replica = replica;
@@ -157,7 +157,7 @@ final class EditReplay {
         // It is read first, so that any later change of the history is noticed.
         SummaryVersion latest = versions(1).getFirst();
         List<SequencedMessage> naming = new ArrayList<>();
-        Replica replica = replicaAt(point, naming);
+        ContainerReplica replica = replicaAt(point, naming);
         if (point < oldest()) {
             // The point is a named version, but the messages after it are gone.
             throw gone(point);
@@ -169,13 +169,13 @@ final class EditReplay {
                 naming, latest);
     }
 
-    private Replica replicaAt(int point, List<SequencedMessage> naming) throws Exception {
+    private ContainerReplica replicaAt(int point, List<SequencedMessage> naming) throws Exception {
         String commit = history(HistoryRequest.POINT, "sequenceNumber", point).string("summary");
         StoredSummary summary = this.<@Nullable StoredSummary>ask(outcome -> service.summary(commit, outcome));
         if (summary == null) {
             throw gone(point);
         }
-        Replica replica = Replica.load(settings.types(), key.documentId(), summary);
+        ContainerReplica replica = ContainerReplica.load(settings.types(), key.documentId(), summary);
         read(replica.sequenceNumber(), point, message -> {
             var unused = replica.apply(message);
             if (mayNameUser(message)) {

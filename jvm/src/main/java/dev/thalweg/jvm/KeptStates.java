@@ -3,7 +3,7 @@ package dev.thalweg.jvm;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.DocumentVersions;
-import dev.thalweg.container.internal.LatestState;
+import dev.thalweg.container.UpdatedContainer;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -44,9 +44,9 @@ final class KeptStates {
     /* The least recently used one first. A state that is being updated or used is not here. */
     private final Map<Key, Kept> kept = new LinkedHashMap<>();
     /* For the documents that are being read, the reads that have arrived since. */
-    private final Map<Key, List<Outcome<LatestState>>> waiting = new HashMap<>();
+    private final Map<Key, List<Outcome<UpdatedContainer>>> waiting = new HashMap<>();
     /* The states in use that the application may still refer to afterwards. They must never change. */
-    private final Set<LatestState> exposed = new HashSet<>();
+    private final Set<UpdatedContainer> exposed = new HashSet<>();
     private boolean closed;
 
     KeptStates(Timers timers) {
@@ -57,8 +57,8 @@ final class KeptStates {
      * Passes a state with all stored edits to a reader, which may use it only during that call. Reads that arrive
      * while an earlier one waits for the service share the next request.
      */
-    void read(Key key, DocumentVersions source, Outcome<LatestState> reader) {
-        List<Outcome<LatestState>> later = waiting.get(key);
+    void read(Key key, DocumentVersions source, Outcome<UpdatedContainer> reader) {
+        List<Outcome<UpdatedContainer>> later = waiting.get(key);
         if (later == null) {
             read(key, source, List.of(reader));
         } else {
@@ -66,12 +66,12 @@ final class KeptStates {
         }
     }
 
-    private void read(Key key, DocumentVersions source, List<Outcome<LatestState>> readers) {
-        List<Outcome<LatestState>> later = new ArrayList<>();
+    private void read(Key key, DocumentVersions source, List<Outcome<UpdatedContainer>> readers) {
+        List<Outcome<UpdatedContainer>> later = new ArrayList<>();
         waiting.put(key, later);
-        Outcome<LatestState> outcome = new Outcome<>() {
+        Outcome<UpdatedContainer> outcome = new Outcome<>() {
             @Override
-            public void succeeded(LatestState state) {
+            public void succeeded(UpdatedContainer state) {
                 readers.forEach(reader -> reader.succeeded(state));
                 giveBack(key, state);
                 proceed();
@@ -100,8 +100,8 @@ final class KeptStates {
     }
 
     /** Gives the caller a state with all stored edits, for itself until it calls {@link #giveBack}. */
-    void take(Key key, DocumentVersions source, Outcome<LatestState> outcome) {
-        if (!(remove(key) instanceof LatestState state)) {
+    void take(Key key, DocumentVersions source, Outcome<UpdatedContainer> outcome) {
+        if (!(remove(key) instanceof UpdatedContainer state)) {
             source.keepLatest(key.schema(), outcome);
             return;
         }
@@ -121,7 +121,7 @@ final class KeptStates {
     }
 
     /** Returns the result of a reader. If that can refer to the container, the container will not be kept. */
-    <R extends @Nullable Object> R returned(LatestState state, R result) {
+    <R extends @Nullable Object> R returned(UpdatedContainer state, R result) {
         if (isWorthKeeping(state.bytes()) && !PlainValues.isPlain(result)) {
             exposed.add(state);
         }
@@ -133,7 +133,7 @@ final class KeptStates {
     }
 
     /** Keeps a state if that is worthwhile and there is room, and otherwise closes it. */
-    void giveBack(Key key, LatestState state) {
+    void giveBack(Key key, UpdatedContainer state) {
         if (exposed.remove(state)) {
             state.container().dispose();
         }

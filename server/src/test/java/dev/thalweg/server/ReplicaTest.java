@@ -10,7 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonValue;
@@ -51,7 +51,7 @@ class ReplicaTest {
         return String.valueOf(submission.messages().getFirst().contents()).contains(text);
     }
 
-    private static Replica.Batch editOf(Submission submission) {
+    private static ReplicaBatch editOf(Submission submission) {
         return Objects.requireNonNull(submission.edit());
     }
 

@@ -7,8 +7,8 @@ import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.DocumentVersions;
 import dev.thalweg.container.NamedDocuments;
+import dev.thalweg.container.OpenDraft;
 import dev.thalweg.container.internal.FallbackSummaries;
-import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
@@ -334,7 +334,7 @@ public final class JsClient {
     public JSPromise<Object> draft(JSObject id, JSObject schema, JSObject options) {
         return JsPromises.<JsContainer>start(options, outcome -> {
             Opening opening = new Opening(schema, options);
-            Outcome<Mergeable> copied = Outcome.then(outcome, copy -> {
+            Outcome<OpenDraft> copied = Outcome.then(outcome, copy -> {
                 JsDraft made = new JsDraft(copy, platform, opening.schema.typed());
                 WorkHooks.install(this, made);
                 opened.accept(made);

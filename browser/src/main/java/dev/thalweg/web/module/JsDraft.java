@@ -1,6 +1,6 @@
 package dev.thalweg.web.module;
 
-import dev.thalweg.container.internal.Mergeable;
+import dev.thalweg.container.OpenDraft;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -24,12 +24,12 @@ public final class JsDraft extends JsContainer {
     /** The start of the names of the locks that edited drafts and uploads hold, after the prefix of their store. */
     static final String LOCK = "draft/";
 
-    private final Mergeable copy;
+    private final OpenDraft copy;
     private final Timers timers;
     /* The calls of close() that wait for the end of a merge. */
     private final List<Runnable> closing = new ArrayList<>();
 
-    JsDraft(Mergeable copy, Platform platform, Map<String, JsTypedStructure> typed) {
+    JsDraft(OpenDraft copy, Platform platform, Map<String, JsTypedStructure> typed) {
         super(copy.container(), platform, typed);
         this.copy = copy;
         timers = platform.timers();

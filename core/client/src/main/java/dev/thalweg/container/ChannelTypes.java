@@ -1,13 +1,8 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.AttachmentScan;
-import dev.thalweg.container.internal.Draft;
-import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.internal.IdCompressor;
-import dev.thalweg.driver.DocumentService.StoredSummary;
-import dev.thalweg.json.ProtocolException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -44,25 +39,6 @@ public final class ChannelTypes {
      */
     public static ChannelTypes withoutIdCompressor(ChannelType<?>... types) {
         return new ChannelTypes(byUrl(types), () -> null);
-    }
-
-    /** Returns a scan for one log. Not API. */
-    public static AttachmentScan attachmentScan() {
-        return new DecodingAttachmentScan();
-    }
-
-    /**
-     * Loads a replica for a service that knows these types. Not API.
-     *
-     * @throws ProtocolException if the summary cannot be read
-     */
-    public Replica replica(Replica.Source source) throws ProtocolException {
-        return new ContainerReplica(source, this);
-    }
-
-    /** Loads a document that can be edited without a service. Not API. */
-    public Draft draft(String documentId, StoredSummary summary) throws ProtocolException {
-        return new SimulatedEdit(documentId, summary, this);
     }
 
     private static Map<String, ChannelType<?>> byUrl(ChannelType<?>... types) {

@@ -1,6 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.ReplicaParts;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
@@ -12,9 +11,16 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The parts of a replica's container. */
-record ContainerParts(ContainerRuntime container) implements ReplicaParts {
-    @Override
+/** What a {@link ContainerReplica} consists of, beyond what its container tells applications. */
+public record ContainerParts(ContainerRuntime container) {
+    /**
+     * A data store.
+     *
+     * @param channels the ids of its channels
+     */
+    public record Store(List<String> packagePath, List<String> channels) {}
+
+    /** Returns the initial objects, also those of unknown types, and the other data stores with an alias, by name. */
     public Map<String, Handle> roots() {
         Map<String, Handle> roots = new LinkedHashMap<>();
         container.initialObjects().forEach((name, object) -> roots.put(name, container.handle(object)));
@@ -35,7 +41,7 @@ record ContainerParts(ContainerRuntime container) implements ReplicaParts {
         return roots;
     }
 
-    @Override
+    /** Returns a data store, or null if there is none with this id or it holds the initial objects. */
     public @Nullable Store store(String id) {
         DataStore store = container.stores.all().get(id);
         if (store == null || id.equals(container.stores.aliases().get(DocumentFormat.ROOT_ALIAS))) {
@@ -54,7 +60,7 @@ record ContainerParts(ContainerRuntime container) implements ReplicaParts {
         }
     }
 
-    @Override
+    /** Returns the attachments that this replica refers to and that a later state of the document lacks. */
     public List<Handle> removedAttachments(Container later) {
         List<String> names = container.parts.blobs.names();
         names.removeIf(name -> ContainerRuntime.of(later).parts.blobs.find(name) != null);
@@ -67,7 +73,11 @@ record ContainerParts(ContainerRuntime container) implements ReplicaParts {
         return handles;
     }
 
-    @Override
+    /**
+     * Adds one of them to the later state again, with the same handle.
+     *
+     * @param outcome fails with code 404 if the service no longer has the bytes
+     */
     public void attachAgain(Handle attachment, Container later, Outcome<Handle> outcome) {
         String name = String.valueOf(attachment.blobName());
         if (ContainerRuntime.of(later).parts.blobs.find(name) != null) {

@@ -1,8 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.ErasableEntries;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaPast;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
@@ -33,8 +32,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Removes the past from the container of a temporary replica. */
-final class ContainerPast implements ReplicaPast {
+/**
+ * Writes the summary of a temporary {@link ContainerReplica} without what was deleted from the document. The replica cannot be
+ * used for anything else afterwards.
+ */
+public final class ContainerPast {
     private final ContainerReplica replica;
     private final ContainerRuntime container;
     private final ChunkReassembler chunks = new ChunkReassembler();
@@ -52,7 +54,12 @@ final class ContainerPast implements ReplicaPast {
         container = replica.container;
     }
 
-    @Override
+    /**
+     * Forgets the edits up to a sequence number, which contain what they have deleted. This must be the first call.
+     *
+     * @param until no operation that is applied to the summary may refer to an earlier state
+     * @return why no summary can be written, or null if one can
+     */
     public @Nullable String forgetEdits(int until) {
         String refusal = container.inbound.insideBatch() ? "a batch has been sequenced only partially"
                 : replica.summaries().unreadable();
@@ -74,7 +81,7 @@ final class ContainerPast implements ReplicaPast {
         return refusal;
     }
 
-    @Override
+    /** Returns the removed entries that maps retain. Messages that are {@linkplain #follow followed} update the result. */
     public ErasableEntries erasableEntries() {
         Map<String, Map<String, Integer>> byPath = new HashMap<>();
         for (Channel channel : container.stores.channels()) {
@@ -104,7 +111,10 @@ final class ContainerPast implements ReplicaPast {
         return keys;
     }
 
-    @Override
+    /**
+     * Erases removed entries of this point or of an earlier one, and returns whether it still had some. This must precede
+     * the calls that search for references, because the entries can contain handles.
+     */
     public boolean erase(ErasableEntries entries) {
         boolean erased = false;
         for (Channel channel : container.stores.channels()) {
@@ -128,7 +138,10 @@ final class ContainerPast implements ReplicaPast {
         return erased;
     }
 
-    @Override
+    /**
+     * Returns the numbers of removed entries that structures retain, by the key of the part or else by the path.
+     * Structures without any are left out.
+     */
     public Map<String, Integer> retainedEntries() {
         Map<SharedObject<?, ?>, String> parts = new HashMap<>();
         container.initialObjects().forEach((key, object) -> parts.put(object, key));
@@ -143,12 +156,12 @@ final class ContainerPast implements ReplicaPast {
         return counts;
     }
 
-    @Override
+    /** Keeps the structures and attachments that a later message uses. Messages must be passed in order. */
     public void keepWhatIsUsedBy(SequencedMessage message) throws ProtocolException {
         read(message, operation -> Garbage.uses(operation, references()::reach));
     }
 
-    @Override
+    /** Returns the local ids of the attachments that nothing refers to, and that have one of some storage ids. */
     public Set<String> unreferencedAttachments(Set<String> storageIds) {
         Set<String> names = unreferenced();
         names.removeIf(name -> {
@@ -158,7 +171,12 @@ final class ContainerPast implements ReplicaPast {
         return names;
     }
 
-    @Override
+    /**
+     * Reads a message up to the point of this replica. These must be passed in order, and before any later one.
+     *
+     * @param attached receives the local ids of the attachments that it adds
+     * @param used     receives what can be the id of a structure or an attachment to which it refers
+     */
     public void recall(SequencedMessage message, Consumer<String> attached, Consumer<String> used)
             throws ProtocolException {
         read(message, operation -> {
@@ -169,12 +187,12 @@ final class ContainerPast implements ReplicaPast {
         });
     }
 
-    @Override
+    /** Keeps an attachment although nothing refers to it. */
     public void keep(String localId) {
         references().reach(localId);
     }
 
-    @Override
+    /** Applies the next message, for {@link #lastUseOfDeleted}. No summary can be written afterwards. */
     public void follow(SequencedMessage message) throws ProtocolException {
         References atPoint = references();
         for (Channel channel : followed > 0 ? List.<Channel>of() : container.stores.channels()) {
@@ -186,10 +204,10 @@ final class ContainerPast implements ReplicaPast {
         }
         point = followed > 0 ? point : container.sequenceNumber();
         followed = message.sequenceNumber();
-        List<Replica.Operation> operations = new ArrayList<>();
+        List<ReplicaOperation> operations = new ArrayList<>();
         read(message, operations::add);
         // A restore brings back a structure and removes content from it in one message, so nobody sees that content.
-        for (Replica.Operation operation : operations) {
+        for (ReplicaOperation operation : operations) {
             References.mentions(Garbage.target(operation), id -> {
                 if (atPoint.isUnreached(id)) {
                     lastEditOfDeleted = message.sequenceNumber();
@@ -202,7 +220,7 @@ final class ContainerPast implements ReplicaPast {
         // Nor does anybody see what an undo brings back into a structure that has been deleted since the point.
         DeletedWork deletions = container.submissions.returns.deletions;
         deletions.renew();
-        for (Replica.Operation operation : operations) {
+        for (ReplicaOperation operation : operations) {
             Channel channel = container.stores.resolve(Garbage.target(operation));
             if (channel != null && channel.attachedAt() <= point && mayRepeatDeleted(operation.edit())
                     && channel.key() == null && deletions.isDetached(channel)) {
@@ -228,7 +246,11 @@ final class ContainerPast implements ReplicaPast {
                 && removal.value() <= point;
     }
 
-    @Override
+    /**
+     * Returns the sequence number of the last followed operation that edits or repeats what had been deleted before the
+     * first one; or 0 if there is none. An edit counts until the message in which its structure returns, and a
+     * repetition counts unless its content has returned since.
+     */
     public int lastUseOfDeleted() {
         int last = lastEditOfDeleted;
         for (RepeatedContent each : repetitions) {
@@ -237,7 +259,7 @@ final class ContainerPast implements ReplicaPast {
         return last;
     }
 
-    private void read(SequencedMessage message, Consumer<Replica.Operation> operations) throws ProtocolException {
+    private void read(SequencedMessage message, Consumer<ReplicaOperation> operations) throws ProtocolException {
         String clientId = String.valueOf(message.clientId());
         if (message.type() != MessageType.OP || !(MessageDecoder.decode(message, clientId,
                 chunks) instanceof MessageDecoder.Content.Envelopes content)) {
@@ -248,17 +270,17 @@ final class ContainerPast implements ReplicaPast {
             if (StoredComments.replace(envelope.value(),
                     comment -> StoredComments.without(comment, "text")) instanceof JsonObject value) {
                 operations
-                        .accept(new Replica.Operation(value, envelope.metadata(), message.sequenceNumber(), clientId));
+                        .accept(new ReplicaOperation(value, envelope.metadata(), message.sequenceNumber(), clientId));
             }
         }
     }
 
-    @Override
+    /** Returns the ids of the structures and attachments that nothing refers to, and that are not kept. */
     public Set<String> unreferenced() {
         return references().unreached();
     }
 
-    @Override
+    /** Returns the storage ids of the attachments among these, and the names of those that have been removed. */
     public Set<String> unusedAttachments() {
         Set<String> ids = unreferenced();
         ids.removeIf(name -> !name.equals(container.parts.blobs.find(name)));
@@ -278,12 +300,16 @@ final class ContainerPast implements ReplicaPast {
         return references;
     }
 
-    @Override
+    /** Returns the quorum at the last applied message. */
     public ProtocolState protocol() {
         return container.quorum.state(container.sequenceNumber(), container.minimumSequenceNumber());
     }
 
-    @Override
+    /**
+     * Returns a summary without its protocol state. Its handles refer to the summary from which the replica was loaded.
+     *
+     * @param removed those of them that are {@link #unreferenced} are left out, and operations must not use them
+     */
     public SummaryNode.Tree write(Set<String> removed) {
         for (String id : removed.isEmpty() ? removed : unreferenced()) {
             if (removed.contains(id)) {

@@ -1,12 +1,14 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.Replica.Problem.Kind;
-import dev.thalweg.container.internal.ReplicaParts;
-import dev.thalweg.container.internal.ReplicaPast;
-import dev.thalweg.container.internal.ReplicaSize;
-import dev.thalweg.container.internal.ReplicaSummaries;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaObserver;
+import dev.thalweg.container.internal.ReplicaOperation;
+import dev.thalweg.container.internal.ReplicaProblem;
+import dev.thalweg.container.internal.ReplicaProblem.Kind;
+import dev.thalweg.container.internal.ReplicaSource;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.dds.OperationContext;
+import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -27,12 +29,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A container as a {@link Replica}. */
+/**
+ * A document without a connection, which is fed with sequenced messages. It never edits, and is no member of the
+ * quorum. It can move between threads, but only one may use it at a time.
+ */
 /*
  * It applies messages with the same code as every client, and takes what that code reports for the problems of a batch.
  * So the service refuses exactly what would have been ignored by clients, or quarantined a channel.
  */
-final class ContainerReplica implements Replica, Inbound.Interceptor {
+public final class ContainerReplica implements Inbound.Interceptor {
     final ContainerRuntime container;
     /** The summary from which it was loaded. */
     final SummaryBase base;
@@ -44,24 +49,29 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
     private final ReplicaChecks checks;
     private final RecentCopies copies;
     private final long maxBytes;
-    private final List<Observer> observers = new ArrayList<>();
+    private final List<ReplicaObserver> observers = new ArrayList<>();
     private final Map<Class<?>, Object> companions = new HashMap<>();
-    private Predicate<Operation> omitted = operation -> false;
+    private Predicate<ReplicaOperation> omitted = operation -> false;
     /* The batch that is being applied, or null for a message of the log. */
     private @Nullable Prepared applying;
     /* That of the message of the log that is being applied. */
     private @Nullable DecodingCost cost;
-    private @Nullable Problem found;
+    private @Nullable ReplicaProblem found;
     /* Of the message that is being applied. */
     private boolean overtaken;
 
-    ContainerReplica(Source source, ChannelTypes types) throws ProtocolException {
+    /**
+     * Loads a replica for a service that knows some types.
+     *
+     * @throws ProtocolException if the summary cannot be read
+     */
+    public ContainerReplica(ChannelTypes types, ReplicaSource source) throws ProtocolException {
         maxBytes = source.maxBytes();
         SummaryNode.Tree tree = CompressedSummary.expand(source.summary().tree(),
                 source.capacity() / DecodingCost.PER_UNPACKED_BYTE);
         bytes = MemoryEstimate.of(tree);
         if (bytes > source.capacity()) {
-            throw new TooLarge(bytes, source.capacity());
+            throw new ReplicaTooLarge(bytes, source.capacity());
         }
         surroundings = new Unconnected(source.documentId());
         container = Loader.read(new ContainerServices(surroundings, surroundings, surroundings, types,
@@ -86,49 +96,66 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         }
     }
 
-    @Override
+    /**
+     * Loads a document in the state of a summary, without a limit of memory.
+     *
+     * @throws ProtocolException if the summary cannot be read
+     */
+    public static ContainerReplica load(ChannelTypes types, String documentId, StoredSummary summary)
+            throws ProtocolException {
+        return new ContainerReplica(types, new ReplicaSource(documentId, summary, Long.MAX_VALUE, new HashMap<>()));
+    }
+
+    /** Returns the state, for reading. */
     public ContainerRuntime container() {
         return container;
     }
 
-    @Override
+    /** Returns the sequence number of the last applied message. */
     public int sequenceNumber() {
         return container.sequenceNumber();
     }
 
-    @Override
-    public ReplicaSummaries summaries() {
+    /** Returns the means to write and check summaries. */
+    public ContainerSummaries summaries() {
         return new ContainerSummaries(container, base, garbage);
     }
 
-    @Override
-    public ReplicaPast past() {
+    /** Returns the means to write this state without what was deleted before it. */
+    public ContainerPast past() {
         return new ContainerPast(this);
     }
 
-    @Override
-    public ReplicaParts parts() {
+    /** Returns the means to restore this state. */
+    public ContainerParts parts() {
         return new ContainerParts(container);
     }
 
-    @Override
+    /** Returns an estimate of its memory in bytes. It grows with each operation. */
     public long bytes() {
         return bytes;
     }
 
-    @Override
-    public ReplicaSize size() {
+    /** Returns the means to measure and limit its size. */
+    public ContainerSize size() {
         return measured;
     }
 
-    @Override
+    /**
+     * Notes the structures and attachments that nothing refers to, and removes those to which nothing has referred for
+     * a time. Batches that use them are refused from then on. The log does not have this change, so the replica must be
+     * discarded unless its summary becomes the latest before another batch is accepted.
+     *
+     * @param now milliseconds since 1970
+     * @return the number of removed structures and attachments
+     */
     public int collect(double now, double afterMillis) {
         // Recent edits contain the handles that they have removed.
         var unused = container.stores.prepareSummary(-1);
         return garbage.collect(now, afterMillis);
     }
 
-    @Override
+    /** Returns why a structure is unusable because of invalid data, or null. Unknown formats do not count. */
     public @Nullable String damage() {
         for (Channel channel : container.stores.channels()) {
             if (channel.damaged() && container.parts.metadata.unknownFeature() == null) {
@@ -138,7 +165,11 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         return null;
     }
 
-    @Override
+    /**
+     * Returns why not all channels of a data store can be read and reached by handles, or null if they can.
+     *
+     * @param storeId null for all data stores
+     */
     public @Nullable String unreadable(@Nullable String storeId) {
         DataStore one = storeId == null ? null : container.stores.all().get(storeId);
         for (DataStore store : one == null ? container.stores.all().values() : List.of(one)) {
@@ -155,30 +186,35 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         return null;
     }
 
-    @Override
-    public void omit(Predicate<Operation> test) {
+    /** Leaves out the operations for which a test holds, which is asked once for each. For repairs. */
+    public void omit(Predicate<ReplicaOperation> test) {
         omitted = test;
     }
 
-    @Override
+    /**
+     * Makes the summaries of this replica contain the last places of the structures that nothing refers to.
+     *
+     * @param places returns them, or null to store nothing
+     * @return those in the summary from which the replica was loaded, or null
+     */
     public @Nullable JsonObject keepPlaces(Supplier<@Nullable JsonObject> places) {
         garbage.places = places;
         return garbage.storedPlaces;
     }
 
-    @Override
+    /** Returns whether the document has data structures other than its parts. */
     public boolean hasFurtherStructures() {
         // The root directory is no part.
         return container.stores.channels().size() > container.initial.present().size() + 1;
     }
 
-    @Override
-    public void observe(Observer observer) {
+    /** Adds an observer for the rest of the replica's life. */
+    public void observe(ReplicaObserver observer) {
         observers.add(observer);
     }
 
-    @Override
-    public <T> T companion(Class<T> type, Function<Replica, T> create) {
+    /** Returns the one object of a class that lives as long as this replica, such as an index. The first call creates it. */
+    public <T> T companion(Class<T> type, Function<ContainerReplica, T> create) {
         Object companion = companions.get(type);
         if (companion == null) {
             companion = create.apply(this);
@@ -187,8 +223,24 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         return type.cast(companion);
     }
 
-    @Override
-    public @Nullable Problem apply(SequencedMessage message, LongConsumer needs) {
+    /**
+     * Applies a message of the log as a client does, which ignores what it cannot read.
+     *
+     * @return what was wrong with it, or null
+     * @throws IllegalArgumentException if it does not have the next sequence number
+     * @throws ReplicaTooLarge                 if it needs too much memory; the replica must be discarded then
+     */
+    public @Nullable ReplicaProblem apply(SequencedMessage message) {
+        return apply(message, bytes -> {});
+    }
+
+    /**
+     * Does the same.
+     *
+     * @param needs receives the estimated bytes for the message, before each step that needs more. If it throws, the
+     *              replica must be discarded
+     */
+    public @Nullable ReplicaProblem apply(SequencedMessage message, LongConsumer needs) {
         DecodingCost own = new DecodingCost(maxBytes, needs);
         own.add(message);
         found = null;
@@ -202,8 +254,23 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         return found;
     }
 
-    @Override
-    public Batch prepare(List<SequencedMessage> messages, LongConsumer needs) {
+    /**
+     * Decodes a batch that is not stored yet. Apply or drop it before any other message is applied.
+     *
+     * @param messages those of one client, with the next sequence numbers
+     * @throws ReplicaTooLarge if it needs too much memory; the replica is unchanged then
+     */
+    public ReplicaBatch prepare(List<SequencedMessage> messages) {
+        return prepare(messages, bytes -> {});
+    }
+
+    /**
+     * Does the same.
+     *
+     * @param needs receives the estimated bytes for the batch, before each step that needs more. If it throws, the
+     *              replica is unchanged
+     */
+    public ReplicaBatch prepare(List<SequencedMessage> messages, LongConsumer needs) {
         return new Prepared(messages, new DecodingCost(maxBytes, needs));
     }
 
@@ -221,13 +288,13 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
 
     @Override
     public void apply(MessageDecoder.Envelope envelope, OperationContext context) {
-        Operation operation = operation(envelope, context.sequenceNumber(), context.clientId());
+        ReplicaOperation operation = operation(envelope, context.sequenceNumber(), context.clientId());
         if (omitted.test(operation)) {
             return;
         }
         note(checks.before(operation));
         copies.applied(operation, context, overtaken);
-        for (Observer observer : observers) {
+        for (ReplicaObserver observer : observers) {
             observer.before(operation);
         }
         try {
@@ -240,7 +307,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         if (applying != null) {
             note(copies.checkApplied(operation, context.referenceSequenceNumber()));
         }
-        for (Observer observer : observers) {
+        for (ReplicaObserver observer : observers) {
             observer.after(operation);
         }
     }
@@ -264,26 +331,26 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         surroundings.runDue();
     }
 
-    private void note(@Nullable Problem problem) {
+    private void note(@Nullable ReplicaProblem problem) {
         found = worse(found, problem);
     }
 
-    private static @Nullable Problem worse(@Nullable Problem first, @Nullable Problem second) {
+    private static @Nullable ReplicaProblem worse(@Nullable ReplicaProblem first, @Nullable ReplicaProblem second) {
         return first == null || second != null && second.kind().compareTo(first.kind()) > 0 ? second : first;
     }
 
-    private static Operation operation(MessageDecoder.Envelope envelope, int sequenceNumber, String clientId) {
-        return new Operation(envelope.value() instanceof JsonObject object ? object : JsonObject.EMPTY,
+    private static ReplicaOperation operation(MessageDecoder.Envelope envelope, int sequenceNumber, String clientId) {
+        return new ReplicaOperation(envelope.value() instanceof JsonObject object ? object : JsonObject.EMPTY,
                 envelope.metadata(), sequenceNumber, clientId);
     }
 
     /** A batch whose messages are decoded once, for the checks and for the container. */
-    private final class Prepared implements Batch {
+    private final class Prepared implements ReplicaBatch {
         private final List<SequencedMessage> messages;
         private final ArrayDeque<MessageDecoder.Content> contents = new ArrayDeque<>(1);
-        private final List<Operation> operations = new ArrayList<>(1);
+        private final List<ReplicaOperation> operations = new ArrayList<>(1);
         private final DecodingCost size;
-        private @Nullable Problem problem;
+        private @Nullable ReplicaProblem problem;
         private @Nullable ProtocolException undecodable;
         private boolean applied;
         private boolean missesCopy;
@@ -299,7 +366,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             try {
                 decode();
             } catch (ProtocolException e) {
-                problem = new Problem(Kind.MALFORMED, e.getMessage());
+                problem = new ReplicaProblem(Kind.MALFORMED, e.getMessage());
             }
         }
 
@@ -350,11 +417,11 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             // A batch with a message for each operation would be read again for each of them.
             Predicate<String> apart = from == 0 ? copies.apart(operations, reference) : path -> false;
             for (int i = from; i < operations.size(); i++) {
-                Operation operation = operations.get(i);
+                ReplicaOperation operation = operations.get(i);
                 problem = worse(problem, copies.check(operation, reference, apart));
                 missesCopy |= copies.missesCopy(operation, reference, isOvertaken(several.marks()), apart);
                 String removed = garbage.refusal(operation);
-                problem = removed == null ? problem : worse(problem, new Problem(Kind.REMOVED, removed));
+                problem = removed == null ? problem : worse(problem, new ReplicaProblem(Kind.REMOVED, removed));
             }
         }
 
@@ -368,12 +435,12 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         }
 
         @Override
-        public Replica replica() {
+        public ContainerReplica replica() {
             return ContainerReplica.this;
         }
 
         @Override
-        public List<Operation> operations() {
+        public List<ReplicaOperation> operations() {
             return operations;
         }
 
@@ -405,7 +472,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                     && container.parts.recent.hasOtherAfter(reference, clientId, first.batchId()));
             // A batch that is sent again gets only the exact check, so that a wrong forecast cannot hold it up for ever.
             if (problem == null && !isOvertaken(first) && new LateForecast(container, operations, missed).isLate()) {
-                problem = new Problem(Kind.OUTDATED, Reasons.outdated());
+                problem = new ReplicaProblem(Kind.OUTDATED, Reasons.outdated());
             }
         }
 
@@ -415,7 +482,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         }
 
         @Override
-        public @Nullable Problem problem() {
+        public @Nullable ReplicaProblem problem() {
             return problem;
         }
 
@@ -425,7 +492,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         }
 
         @Override
-        public @Nullable Problem apply() {
+        public @Nullable ReplicaProblem apply() {
             if (applied || problem != null && problem.refuses()) {
                 return problem;
             }
@@ -440,7 +507,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                     process(messages.get(i));
                 }
                 if (received.isLate()) {
-                    note(new Problem(Kind.OUTDATED, Reasons.outdated()));
+                    note(new ReplicaProblem(Kind.OUTDATED, Reasons.outdated()));
                 }
             } finally {
                 received.check(null);

@@ -1,8 +1,8 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaSize;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaSource;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.matrix.SharedMatrix;
@@ -12,13 +12,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The size of a container that is the service's replica. All sizes are {@linkplain MemoryEstimate estimates} in bytes. */
+/**
+ * Measures a {@link ContainerReplica}, and keeps its document within {@link ReplicaSource#maxBytes}. A measurement takes time in
+ * proportion to the structures that have changed since the last one.
+ * All sizes are {@linkplain MemoryEstimate estimates} in bytes.
+ */
 /*
  * A channel has two sizes. Its content is what users see, so only that tells whether an edit makes it smaller. Its summary
  * also has recent edits with what they have removed. The limit applies to the content of the channels that something refers
  * to. The rest disappears by itself, but until then it needs memory, so the total may be only half as much again.
  */
-final class ContainerSize implements ReplicaSize {
+public final class ContainerSize {
     /* Operations of this fraction of the limit pass between two measurements. Otherwise each keystroke could cause one. */
     private static final int TOLERANCE = 64;
     /* An operation can add this multiple of its own estimate to the content, because formats such as the tree's are compact. */
@@ -41,7 +45,7 @@ final class ContainerSize implements ReplicaSize {
         due = limit / EXPANSION;
     }
 
-    @Override
+    /** Corrects {@link ContainerReplica#bytes}, which also counts what later operations have overwritten, and returns it. */
     public long measure() {
         var unused = container.stores.prepareSummary(Integer.MAX_VALUE);
         Map<Channel, Sizes> current = new HashMap<>();
@@ -59,13 +63,18 @@ final class ContainerSize implements ReplicaSize {
         return total;
     }
 
-    @Override
-    public boolean mayExceed(Replica.Batch batch) {
+    /** Returns whether so much has been added with a batch that the document must be measured again. */
+    public boolean mayExceed(ReplicaBatch batch) {
         return replica.bytes + batch.bytes() > due;
     }
 
-    @Override
-    public Supplier<Decision> before(Replica.Batch batch) {
+    /**
+     * Measures the document before a batch is applied.
+     *
+     * @return decides after the batch was applied. It rejects a batch that has made the content larger, if the document
+     *         then exceeds the limit
+     */
+    public Supplier<Decision> before(ReplicaBatch batch) {
         if (measure() + EXPANSION * batch.bytes() <= limit) {
             postpone();
             return () -> Decision.ACCEPT;
@@ -97,7 +106,7 @@ final class ContainerSize implements ReplicaSize {
         due = replica.bytes + Math.max((limit - replica.bytes) / EXPANSION, limit / TOLERANCE);
     }
 
-    @Override
+    /** Measures the document, and returns the estimated bytes of what users see in it. */
     public long content() {
         var unused = measure();
         long total = content(Set.of());

@@ -1,6 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.ReplicaSummaries;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.IdCompressor;
 import dev.thalweg.json.JsonArray;
@@ -14,8 +13,26 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The summaries of a container that is the service's replica. */
-final class ContainerSummaries implements ReplicaSummaries {
+/** Writes the summaries of a {@link ContainerReplica}, and compares those of clients with it. */
+public final class ContainerSummaries {
+    /** A data store, or one of its channels. */
+    public record Part(String store, @Nullable String channel) {
+        @Override
+        public String toString() {
+            return "/" + store + (channel == null ? "" : "/" + channel);
+        }
+    }
+
+    /**
+     * The content of some parts of a document. It does not change with the replica.
+     *
+     * @param parts          those that were asked for; all others are left out
+     * @param values         by the name of a part. Those that the document lacks are missing
+     * @param complete       false if the replica has ignored operations that can have changed any part
+     * @param sequenceNumber of the last applied message
+     */
+    public record Content(Set<Part> parts, Map<String, JsonValue> values, boolean complete, int sequenceNumber) {}
+
     private static final String TYPE = "type";
     private static final String VALUE = "value";
     private static final String QUARANTINE = "quarantine";
@@ -31,7 +48,7 @@ final class ContainerSummaries implements ReplicaSummaries {
         this.garbage = garbage;
     }
 
-    @Override
+    /** Returns the commit of the summary from which the replica was loaded. */
     public String loadedFrom() {
         return loaded.handle();
     }
@@ -40,29 +57,39 @@ final class ContainerSummaries implements ReplicaSummaries {
      * A later summary of a client does not help, although it has the changes that this replica has ignored: the replica
      * would write data stores again that Fluid's garbage collection has deleted.
      */
-    @Override
+    /** Returns why a summary of this replica would lose a part that it cannot read, or null if none would. */
     public @Nullable String unreadable() {
         return container.writer.refusal(loaded);
     }
 
-    @Override
+    /**
+     * Prepares a summary.
+     *
+     * @param previous the sequence number of the summary that it follows
+     * @return why none can be written before further messages have been applied, or null if one can
+     */
     public @Nullable String prepare(int previous) {
         return previous > container.sequenceNumber() ? "there is a newer one"
                 : container.inbound.insideBatch() ? "a batch has been sequenced only partially"
                         : container.stores.prepareSummary(previous);
     }
 
-    @Override
+    /**
+     * Returns a summary whose unchanged parts are handles. Requires that {@link #unreadable} and {@link #prepare} have
+     * returned null.
+     *
+     * @param outline the root of the previous summary, with handles in the place of data stores and other large parts
+     */
     public SummaryNode.Tree write(int previous, SummaryNode.Tree outline) {
         return garbage.addTo(container.writer.write(new SummaryBase("", previous, outline), container.history.last()));
     }
 
-    @Override
+    /** Returns the blob with the {@linkplain ContainerReplica#keepPlaces last places}, or null if a summary needs none. */
     public @Nullable String places() {
         return garbage.writePlaces();
     }
 
-    @Override
+    /** Returns the content of some parts, of their data stores, and of all that have changed after a sequence number. */
     public Content content(Set<Part> parts, int changedAfter) {
         Set<Part> all = new LinkedHashSet<>(parts);
         boolean complete = container.writer.knowsAllChannels();
@@ -83,7 +110,12 @@ final class ContainerSummaries implements ReplicaSummaries {
         return new Content(all, values(all), complete, container.sequenceNumber());
     }
 
-    @Override
+    /**
+     * Compares this replica with the content of another one at the same sequence number. It needs only the parts of
+     * that content.
+     *
+     * @return the first difference, or null. Formats that Thalweg does not know never differ
+     */
     public @Nullable String difference(Content expected) {
         if (!expected.complete()) {
             return null;

@@ -1,17 +1,19 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.AttachmentScan;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decodes messages as clients do, without a document to which they are applied. */
-final class DecodingAttachmentScan implements AttachmentScan {
+/** Finds the attachments that the messages of one log add, also in compressed and chunked batches. */
+public final class DecodingAttachmentScan {
     private final ChunkReassembler chunks = new ChunkReassembler();
 
-    @Override
+    /**
+     * Returns the storage ids of the attachments that a message adds, or none if it cannot be decoded. The chunks of a
+     * batch must be passed in order.
+     */
     public List<String> addedBy(SequencedMessage message) {
         List<String> ids = new ArrayList<>();
         try {

@@ -1,7 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.lz4.Lz4Frame;
 import dev.thalweg.protocol.SequencedMessage;
@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Adds up the {@linkplain MemoryEstimate estimated} memory of messages, each part before it is decoded. Its methods throw
- * {@link Replica.TooLarge} above a limit.
+ * {@link ReplicaTooLarge} above a limit.
  */
 final class DecodingCost implements OpCompressor.Meter {
     /** What a decompressed byte takes until it is parsed: itself, and its copies in the text and in a value. */
@@ -61,7 +61,7 @@ final class DecodingCost implements OpCompressor.Meter {
 
     private long require(long estimate) {
         if (estimate > limit) {
-            throw new Replica.TooLarge(estimate, limit);
+            throw new ReplicaTooLarge(estimate, limit);
         }
         needs.accept(estimate);
         return estimate;

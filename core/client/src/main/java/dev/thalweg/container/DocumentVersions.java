@@ -1,7 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.LatestState;
-import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
@@ -71,7 +69,7 @@ public final class DocumentVersions {
     }
 
     /** Like {@link #openLatest}, for a state that can be brought up to date. Not API. */
-    public void keepLatest(ContainerSchema schema, Outcome<LatestState> outcome) {
+    public void keepLatest(ContainerSchema schema, Outcome<UpdatedContainer> outcome) {
         DocumentService document = services.service().open(documentId);
         UpdatedContainer state = new UpdatedContainer(document);
         EarlierVersion latest = new EarlierVersion(document, null);
@@ -98,7 +96,7 @@ public final class DocumentVersions {
     }
 
     /** Opens a draft of the state after a message. It fails like {@link #openAt}. Not API. */
-    public void draft(int sequenceNumber, ContainerSchema schema, Outcome<Mergeable> outcome) {
+    public void draft(int sequenceNumber, ContainerSchema schema, Outcome<OpenDraft> outcome) {
         DocumentService document = services.service().open(documentId);
         find(document, sequenceNumber,
                 Outcome.then(outcome, state -> OpenDraft.open(services, document, state, schema, outcome)));
@@ -108,9 +106,9 @@ public final class DocumentVersions {
      * Opens a draft of the state with all stored edits. If the schema adds missing initial objects, they are added to the
      * document before. Not API.
      */
-    public void draft(ContainerSchema schema, Outcome<Mergeable> outcome) {
+    public void draft(ContainerSchema schema, Outcome<OpenDraft> outcome) {
         draftOfLatest(schema, Outcome.then(outcome, draft -> {
-            if (!OpenDraft.lacksParts(ContainerRuntime.of(draft.container()))) {
+            if (!OpenDraft.lacksParts(draft.container())) {
                 outcome.succeeded(draft);
                 return;
             }
@@ -122,7 +120,7 @@ public final class DocumentVersions {
         }));
     }
 
-    private void draftOfLatest(ContainerSchema schema, Outcome<Mergeable> outcome) {
+    private void draftOfLatest(ContainerSchema schema, Outcome<OpenDraft> outcome) {
         DocumentService document = services.service().open(documentId);
         OpenDraft.open(services, document, new EarlierVersion(document, null), schema, outcome);
     }

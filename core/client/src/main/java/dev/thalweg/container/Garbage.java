@@ -2,8 +2,8 @@ package dev.thalweg.container;
 
 import dev.thalweg.container.internal.EncodedHandles;
 import dev.thalweg.container.internal.GarbageState;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaSummaries;
+import dev.thalweg.container.internal.ReplicaObserver;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.container.internal.SubstituteSummary;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * paths of removed structures and attachments stay in all summaries, in the list that Fluid's garbage collection has
  * for this purpose and that all clients copy.
  */
-final class Garbage implements Replica.Observer {
+final class Garbage implements ReplicaObserver {
     private static final String SEQUENCE_NUMBER = "sequenceNumber";
 
-    /** See {@link Replica#keepPlaces}. */
+    /** See {@link ContainerReplica#keepPlaces}. */
     final @Nullable JsonObject storedPlaces;
     Supplier<@Nullable JsonObject> places = () -> null;
     private final ContainerRuntime container;
@@ -71,7 +71,7 @@ final class Garbage implements Replica.Observer {
         }
     }
 
-    /** See {@link Replica#collect}. */
+    /** See {@link ContainerReplica#collect}. */
     int collect(double now, double afterMillis) {
         References references = new References(container);
         Set<String> unreferenced = references.unreached();
@@ -106,7 +106,7 @@ final class Garbage implements Replica.Observer {
         return JsonArray.ofStrings(new ArrayList<>(removed));
     }
 
-    /** See {@link ReplicaSummaries#places}. */
+    /** See {@link ContainerSummaries#places}. */
     @Nullable
     String writePlaces() {
         JsonObject json = places.get();
@@ -136,7 +136,7 @@ final class Garbage implements Replica.Observer {
     }
 
     @Override
-    public void before(Replica.Operation operation) {
+    public void before(ReplicaOperation operation) {
         complete = false;
         if (!since.isEmpty()) {
             uses(operation, since::remove);
@@ -144,14 +144,14 @@ final class Garbage implements Replica.Observer {
     }
 
     /** Passes on what can be the id of a structure or an attachment that an operation edits or refers to. */
-    static void uses(Replica.Operation operation, Consumer<String> ids) {
+    static void uses(ReplicaOperation operation, Consumer<String> ids) {
         // A client that edits a structure has its handle, perhaps from outside the document.
         References.mentions(target(operation), ids);
         refers(operation, ids);
     }
 
     /** Does the same without the structure that it edits. */
-    static void refers(Replica.Operation operation, Consumer<String> ids) {
+    static void refers(ReplicaOperation operation, Consumer<String> ids) {
         References.mentions(operation.envelope().toJson(), ids);
         if (operation.metadata().get("blobId") instanceof JsonString blob) {
             ids.accept(blob.value());
@@ -160,7 +160,7 @@ final class Garbage implements Replica.Observer {
 
     /** Returns why an operation must be rejected because it uses something that was removed, or null. */
     @Nullable
-    String refusal(Replica.Operation operation) {
+    String refusal(ReplicaOperation operation) {
         if (removed.isEmpty()) {
             return null;
         }
@@ -177,7 +177,7 @@ final class Garbage implements Replica.Observer {
     }
 
     /** Returns the path of the data store or channel that an operation edits, adds or names, or an empty string. */
-    static String target(Replica.Operation operation) {
+    static String target(ReplicaOperation operation) {
         String path = operation.path();
         if (path != null || !(operation.envelope().get("contents") instanceof JsonObject contents)) {
             return path == null ? "" : path;

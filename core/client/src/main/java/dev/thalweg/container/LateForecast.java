@@ -1,7 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.EncodedHandles;
-import dev.thalweg.container.internal.Replica.Operation;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Kernel;
 import dev.thalweg.dds.internal.Coordinating;
@@ -20,12 +20,12 @@ import java.util.List;
  */
 final class LateForecast {
     private final ContainerRuntime container;
-    private final List<Operation> batch;
+    private final List<ReplicaOperation> batch;
     private final LateCheck.Missed missed;
     private boolean writesHandles;
     private boolean searched;
 
-    LateForecast(ContainerRuntime container, List<Operation> batch, LateCheck.Missed missed) {
+    LateForecast(ContainerRuntime container, List<ReplicaOperation> batch, LateCheck.Missed missed) {
         this.container = container;
         this.batch = batch;
         this.missed = missed;
@@ -35,7 +35,7 @@ final class LateForecast {
         return missed.any() && batch.stream().anyMatch(this::isLate);
     }
 
-    private boolean isLate(Operation operation) {
+    private boolean isLate(ReplicaOperation operation) {
         String path = operation.path();
         Channel channel = path == null ? null : container.stores.resolve(path);
         RemovingKernel kernel = channel == null ? null : channel.removing();

@@ -1,6 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.driver.DocumentService;
@@ -12,8 +11,8 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.List;
 
-/** A draft from its opening until it is merged or closed. */
-final class OpenDraft implements Mergeable {
+/** An application's draft: a private copy of a document, which connects only to send all its edits as one batch. */
+public final class OpenDraft {
     /* The longest delay that browsers support, about 24 days. */
     private static final double FOREVER_MILLIS = Integer.MAX_VALUE;
 
@@ -43,7 +42,7 @@ final class OpenDraft implements Mergeable {
 
     /** Opens a state of a document. */
     static void open(ContainerServices services, DocumentService document, EarlierVersion state, ContainerSchema schema,
-            Outcome<Mergeable> outcome) {
+            Outcome<OpenDraft> outcome) {
         DraftService service = new DraftService(state, document);
         ContainerOptions usual = services.options();
         // Without the leave of its previous connection, a merge cannot know whether that will store the batch.
@@ -95,7 +94,7 @@ final class OpenDraft implements Mergeable {
      * A container that has processed no message recognizes its history by the latest summary. A draft may begin at an
      * earlier one, or be merged after the next one, so it needs the last message that its summary covers.
      */
-    private void anchor(DocumentService document, Outcome<Mergeable> outcome) {
+    private void anchor(DocumentService document, Outcome<OpenDraft> outcome) {
         if (point == 0 || container.history.last() != null) {
             outcome.succeeded(this);
             return;
@@ -132,17 +131,23 @@ final class OpenDraft implements Mergeable {
         return false;
     }
 
-    @Override
+    /** Returns the copy. */
     public ContainerRuntime container() {
         return container;
     }
 
-    @Override
+    /** Returns whether a merge has begun and has not failed. The copy accepts no edits then. */
     public boolean merging() {
         return container.merging;
     }
 
-    @Override
+    /**
+     * Sends the edits. The container is closed after a success, and keeps its edits after a failure.
+     *
+     * @param ifUnchanged whether the merge fails with code 409 if the document has an edit after the draft's point
+     * @param outcome     receives the sequence number of the batch, or without edits that of the copy
+     * @throws IllegalStateException if the container is closed, during another merge, and during a transaction
+     */
     public void merge(boolean ifUnchanged, Outcome<Integer> outcome) {
         if (container.disposed() || container.merging || container.transaction() != 0) {
             throw new IllegalStateException("the draft cannot be merged: " + (container.disposed() ? "it is closed"

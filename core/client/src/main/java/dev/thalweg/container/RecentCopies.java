@@ -1,7 +1,7 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.Replica.Operation;
-import dev.thalweg.container.internal.Replica.Problem;
+import dev.thalweg.container.internal.ReplicaOperation;
+import dev.thalweg.container.internal.ReplicaProblem;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.OperationContext;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * miss a copy. The author can tell when it has caught up.
  */
 final class RecentCopies {
-    private static final Problem OUTDATED = new Problem(Problem.Kind.OUTDATED, Reasons.outdated());
+    private static final ReplicaProblem OUTDATED = new ReplicaProblem(ReplicaProblem.Kind.OUTDATED, Reasons.outdated());
 
     /**
      * @param removal the latest removal that it names, or 0
@@ -58,7 +58,7 @@ final class RecentCopies {
      *
      * @param overtaken whether it was made in an earlier state than that of its reference sequence number
      */
-    void applied(Operation operation, OperationContext context, boolean overtaken) {
+    void applied(ReplicaOperation operation, OperationContext context, boolean overtaken) {
         while (!edits.isEmpty() && edits.getFirst().sequenceNumber <= context.minimumSequenceNumber()) {
             if (edits.removeFirst().removal > 0) {
                 copies.removeFirst();
@@ -90,12 +90,12 @@ final class RecentCopies {
      * Returns a test for whether the first operations of a batch are {@linkplain PositionalKernel#isApart apart} from the
      * concurrent edits of the structure at a path. Otherwise, one user's repeated undo would keep out all slower users.
      */
-    Predicate<String> apart(List<Operation> batch, int reference) {
+    Predicate<String> apart(List<ReplicaOperation> batch, int reference) {
         Map<String, Boolean> known = new HashMap<>();
         return path -> known.computeIfAbsent(path, same -> isApart(path, batch, reference));
     }
 
-    private boolean isApart(String path, List<Operation> batch, int reference) {
+    private boolean isApart(String path, List<ReplicaOperation> batch, int reference) {
         Channel channel = container.stores.resolve(path);
         PositionalKernel kernel = channel == null || channel.quarantine() != null ? null
                 : ChannelDriver.positional(channel.object());
@@ -103,7 +103,7 @@ final class RecentCopies {
             return false;
         }
         List<JsonValue> contents = new ArrayList<>();
-        for (Operation operation : batch) {
+        for (ReplicaOperation operation : batch) {
             JsonObject edit = operation.edit();
             if (edit != null && path.equals(operation.path())) {
                 contents.add(edit);
@@ -119,7 +119,7 @@ final class RecentCopies {
 
     /** Returns why an operation must be rebased before it is stored, or null. */
     @Nullable
-    Problem check(Operation operation, int reference, Predicate<String> apart) {
+    ReplicaProblem check(ReplicaOperation operation, int reference, Predicate<String> apart) {
         List<Original> names = names(operation.edit());
         if (!bringsBack(operation, names)) {
             return null;
@@ -151,7 +151,7 @@ final class RecentCopies {
 
     /** Returns the same for an operation that has just been applied, because only then are its fields or cells known. */
     @Nullable
-    Problem checkApplied(Operation operation, int reference) {
+    ReplicaProblem checkApplied(ReplicaOperation operation, int reference) {
         JsonObject edit = operation.edit();
         DeletingKernel kernel = edit != null && edit.has(EditContext.YIELDS) ? kernel(operation.path()) : null;
         return kernel != null && (kernel.hasOverwritten() || missesSummarized(operation, reference)) ? OUTDATED : null;
@@ -163,12 +163,12 @@ final class RecentCopies {
     }
 
     /* A summary does not tell which edits were undos. */
-    private boolean missesSummarized(Operation operation, int reference) {
+    private boolean missesSummarized(ReplicaOperation operation, int reference) {
         return reference < loadedAt && container.parts.recent.hasOtherAfter(reference, operation.clientId(), null);
     }
 
     /** Returns whether an operation may have been made before a removal, and lacks the copy that another has inserted. */
-    boolean missesCopy(Operation operation, int reference, boolean overtaken, Predicate<String> apart) {
+    boolean missesCopy(ReplicaOperation operation, int reference, boolean overtaken, Predicate<String> apart) {
         for (Iterator<Edit> older = copies.descendingIterator(); older.hasNext();) {
             Edit edit = older.next();
             if (edit.sequenceNumber <= reference) {
@@ -186,7 +186,7 @@ final class RecentCopies {
     }
 
     /* A move out of a removed node brings its subject back, and another client may have done that with a copy. */
-    private boolean movesBesideCopy(Operation operation, int reference) {
+    private boolean movesBesideCopy(ReplicaOperation operation, int reference) {
         for (Iterator<Edit> older = edits.descendingIterator(); older.hasNext();) {
             Edit other = older.next();
             if (other.sequenceNumber <= reference) {
@@ -225,13 +225,13 @@ final class RecentCopies {
     }
 
     /* Only clients that can rebase their undos mark them. */
-    private boolean bringsBack(Operation operation, List<Original> names) {
+    private boolean bringsBack(ReplicaOperation operation, List<Original> names) {
         JsonObject edit = operation.edit();
         return edit != null && (!names.isEmpty() || edit.has(EditContext.UNDOES) || restores(operation));
     }
 
     /* A move brings back a node that another client has removed concurrently. */
-    private boolean mayMoveRemoved(Operation operation, int reference) {
+    private boolean mayMoveRemoved(ReplicaOperation operation, int reference) {
         JsonObject edit = operation.edit();
         if (edit == null || !has(edit.get("changeset"), "moveOut")) {
             return false;
@@ -266,17 +266,17 @@ final class RecentCopies {
     }
 
     /* An undo in a tree brings back the nodes themselves. Only a restore copies them, and does not name their removal. */
-    private boolean restoresTree(Operation operation) {
+    private boolean restoresTree(ReplicaOperation operation) {
         JsonObject edit = operation.edit();
         return edit != null && edit.has("changeset") && restores(operation);
     }
 
-    private static @Nullable JsonValue key(Operation operation) {
+    private static @Nullable JsonValue key(ReplicaOperation operation) {
         JsonObject edit = operation.edit();
         return edit == null ? null : edit.get("key");
     }
 
-    private boolean restores(Operation operation) {
+    private boolean restores(ReplicaOperation operation) {
         Quorum.Member sender = container.quorum.member(operation.clientId());
         return sender != null && RestoreClient.is(sender.client());
     }

@@ -1,8 +1,8 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.Replica.Operation;
-import dev.thalweg.container.internal.Replica.Problem;
-import dev.thalweg.container.internal.Replica.Problem.Kind;
+import dev.thalweg.container.internal.ReplicaOperation;
+import dev.thalweg.container.internal.ReplicaProblem;
+import dev.thalweg.container.internal.ReplicaProblem.Kind;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.TreeChannelType;
 import dev.thalweg.json.JsonObject;
@@ -37,8 +37,8 @@ final class ReplicaChecks {
     }
 
     /** Returns the problem for the failure of a decoder. */
-    static Problem problemOf(Fault fault, String reason) {
-        return new Problem(switch (fault) {
+    static ReplicaProblem problemOf(Fault fault, String reason) {
+        return new ReplicaProblem(switch (fault) {
             case UNSUPPORTED, OPAQUE -> Kind.UNKNOWN;
             case MALFORMED, MISSING -> Kind.MALFORMED;
         }, reason);
@@ -46,18 +46,18 @@ final class ReplicaChecks {
 
     /** Returns the problem that an event of the container reports, or null. */
     @Nullable
-    Problem problemOf(ContainerEvent event) {
+    ReplicaProblem problemOf(ContainerEvent event) {
         return switch (event) {
             case ContainerEvent.ListenerFailed failed -> thrown(failed.failure());
             // Nothing else closes a container that has no connection.
-            case ContainerEvent.Closed closed -> new Problem(Kind.DUPLICATE, closed.failure().message());
+            case ContainerEvent.Closed closed -> new ReplicaProblem(Kind.DUPLICATE, closed.failure().message());
             default -> null;
         };
     }
 
     /** Checks an operation in the state before it. */
     @Nullable
-    Problem before(Operation operation) {
+    ReplicaProblem before(ReplicaOperation operation) {
         return switch (operation.type()) {
             case "blobAttach" -> rebinding(operation.metadata());
             case "idAllocation" -> operation.envelope().get("contents") instanceof JsonObject allocation
@@ -70,28 +70,29 @@ final class ReplicaChecks {
 
     /** Checks an operation in the state after it. */
     @Nullable
-    Problem after(Operation operation) {
+    ReplicaProblem after(ReplicaOperation operation) {
         if (operation.type().equals("GC") && operation.envelope().get("contents") instanceof JsonObject contents
                 && !JsonValue.of("TombstoneLoaded").equals(contents.get("type"))) {
             incomplete = true;
-            return new Problem(Kind.UNKNOWN, "Fluid's garbage collection is not supported here");
+            return new ReplicaProblem(Kind.UNKNOWN, "Fluid's garbage collection is not supported here");
         }
         String feature = operation.type().equals("schema") ? container.parts.metadata.unknownFeature() : null;
-        return feature == null ? null : new Problem(Kind.UNKNOWN, "the feature " + feature + " is not supported here");
+        return feature == null ? null : new ReplicaProblem(Kind.UNKNOWN,
+                "the feature " + feature + " is not supported here");
     }
 
     /** Checks that a batch does not take the id that a later batch of another user's connection will have. */
     @Nullable
-    Problem batchId(@Nullable String batchId, String clientId) {
+    ReplicaProblem batchId(@Nullable String batchId, String clientId) {
         int end = batchId == null ? -1 : batchId.lastIndexOf("_[");
         String owner = batchId == null || end < 0 ? null : user(batchId.substring(0, end));
         return owner == null || owner.equals(user(clientId)) ? null
-                : new Problem(Kind.FOREIGN, "the batch id " + batchId + " belongs to another user");
+                : new ReplicaProblem(Kind.FOREIGN, "the batch id " + batchId + " belongs to another user");
     }
 
     /** Returns the problem of a message or an operation that was ignored. */
-    Problem unreadable(ProtocolException cause) {
-        Problem problem = judge(cause.fault() == Fault.MISSING && incomplete ? Fault.UNSUPPORTED : cause.fault(),
+    ReplicaProblem unreadable(ProtocolException cause) {
+        ReplicaProblem problem = judge(cause.fault() == Fault.MISSING && incomplete ? Fault.UNSUPPORTED : cause.fault(),
                 cause.getMessage());
         incomplete |= problem.kind() == Kind.UNKNOWN;
         blind |= cause.fault() == Fault.OPAQUE;
@@ -99,17 +100,17 @@ final class ReplicaChecks {
     }
 
     /** Returns the problem of an operation that has thrown an exception while it was applied. */
-    Problem thrown(RuntimeException failure) {
+    ReplicaProblem thrown(RuntimeException failure) {
         return judge(Fault.of(failure), "an operation cannot be applied: " + failure);
     }
 
     /** Returns the problem of an operation that has failed in the current state. */
-    Problem judge(Fault fault, String reason) {
-        return blind || container.parts.metadata.unknownFeature() != null ? new Problem(Kind.UNKNOWN, reason)
+    ReplicaProblem judge(Fault fault, String reason) {
+        return blind || container.parts.metadata.unknownFeature() != null ? new ReplicaProblem(Kind.UNKNOWN, reason)
                 : problemOf(fault, reason);
     }
 
-    private @Nullable Problem edit(Operation operation) {
+    private @Nullable ReplicaProblem edit(ReplicaOperation operation) {
         String path = operation.path();
         // Operations name data stores by id, so an alias must not be resolved.
         int slash = path == null ? -1 : path.indexOf('/', 1);
@@ -120,7 +121,7 @@ final class ReplicaChecks {
         }
         SharedObject<?, ?> object = channel.object();
         if (object == null || channel.quarantine() != null) {
-            return new Problem(Kind.UNKNOWN, Reasons.unreadableStructure(String.valueOf(path),
+            return new ReplicaProblem(Kind.UNKNOWN, Reasons.unreadableStructure(String.valueOf(path),
                     channel.attributes().type(), channel.quarantine()));
         }
         JsonObject edit = operation.edit();
@@ -129,11 +130,12 @@ final class ReplicaChecks {
                 : null;
     }
 
-    private @Nullable Problem rebinding(JsonObject metadata) {
+    private @Nullable ReplicaProblem rebinding(JsonObject metadata) {
         if (metadata.get("localId") instanceof JsonString local && metadata.get("blobId") instanceof JsonString blob) {
             String bound = container.parts.blobs.find(local.value());
             if (bound != null && !bound.equals(blob.value())) {
-                return new Problem(Kind.MALFORMED, "the attachment " + local.value() + " already has other content");
+                return new ReplicaProblem(Kind.MALFORMED,
+                        "the attachment " + local.value() + " already has other content");
             }
         }
         return null;
@@ -143,7 +145,7 @@ final class ReplicaChecks {
      * A session outlasts connections, so it belongs to a user. It can pass to another one once that user has left, because
      * some token providers invent a user for each connection.
      */
-    private @Nullable Problem claim(@Nullable JsonValue session, String clientId) {
+    private @Nullable ReplicaProblem claim(@Nullable JsonValue session, String clientId) {
         String user = user(clientId);
         if (user == null || !(session instanceof JsonString id)) {
             return null;
@@ -154,7 +156,7 @@ final class ReplicaChecks {
             return null;
         }
         if (owner != null && connectedUsers().contains(owner)) {
-            return new Problem(Kind.FOREIGN, "the id session " + id.value() + " belongs to another user");
+            return new ReplicaProblem(Kind.FOREIGN, "the id session " + id.value() + " belongs to another user");
         }
         if (sessionUsers.size() >= pruneAt) {
             sessionUsers.values().retainAll(connectedUsers());

@@ -1,6 +1,6 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.Draft;
+import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A container whose operations are collected instead of sent. */
-final class SimulatedEdit implements Draft, Ids {
+/** A document without a connection, which makes one edit that only a {@link ContainerReplica} in the same state applies. */
+public final class SimulatedEdit implements Ids {
     /* It differs from that of replicas, which would take the edits of trees for their own. */
     private static final String SESSION = "d7af7000-0000-4000-8000-000000000000";
 
@@ -19,7 +19,8 @@ final class SimulatedEdit implements Draft, Ids {
     private int minimum;
     private @Nullable String nextId;
 
-    SimulatedEdit(String documentId, StoredSummary summary, ChannelTypes types) throws ProtocolException {
+    /** Loads a document in the state of a summary. */
+    public SimulatedEdit(ChannelTypes types, String documentId, StoredSummary summary) throws ProtocolException {
         Unconnected surroundings = new Unconnected(documentId);
         container = Loader.read(new ContainerServices(surroundings, surroundings, this, types,
                 ContainerOptions.DEFAULT, ContainerServices.WRITER), ContainerSchema.builder().build(), summary);
@@ -32,18 +33,18 @@ final class SimulatedEdit implements Draft, Ids {
         }
     }
 
-    @Override
+    /** Applies the next message of the log. Call it only before the edit. */
     public void apply(SequencedMessage message) {
         container.deltas.receive(List.of(message));
         minimum = message.minimumSequenceNumber();
     }
 
-    @Override
+    /** Returns the state, which accepts edits. */
     public ContainerRuntime container() {
         return container;
     }
 
-    @Override
+    /** Chooses the id of the next channel or data store that is created. */
     public void nextId(String id) {
         nextId = id;
         container.stores.channelIds.endSeries();
@@ -61,7 +62,12 @@ final class SimulatedEdit implements Draft, Ids {
         return 0;
     }
 
-    @Override
+    /**
+     * Makes the edit, and returns it as the next message of the document.
+     *
+     * @param later a later state. The data stores that the edit has added get the aliases that they have there
+     * @throws EditTooLarge if it is larger than a transaction may be
+     */
     public SequencedMessage edit(Runnable edits, Container later) {
         List<PendingOp> operations = new ArrayList<>(container.submissions.collect(edits));
         ContainerRuntime.of(later).stores.aliases().forEach((alias, id) -> {

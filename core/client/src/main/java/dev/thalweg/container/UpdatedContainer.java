@@ -1,6 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.LatestState;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.json.RawJson;
@@ -13,14 +12,17 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A container as a {@link LatestState}. */
+/**
+ * The stored state of a document in a read-only container without a connection, which can be brought up to date at the
+ * cost of the new messages.
+ */
 /*
  * Three things show that the service still has the history that was read:
  * - The latest summary so far is still among its versions. An erasure and a new document with the same id end that.
  * - It has the last message. A restore from a backup ends that.
  * - It has the same comments after that summary. The replacement of a user changes these without any new message.
  */
-final class UpdatedContainer implements LatestState {
+public final class UpdatedContainer {
     /* After more new summaries than this, loading the latest one is faster than applying the messages. */
     private static final int MAX_VERSIONS = 4;
     private static final Failure OTHER_HISTORY = Failure.permanent(Connection.GONE, "the history has changed");
@@ -56,17 +58,22 @@ final class UpdatedContainer implements LatestState {
         return this;
     }
 
-    @Override
+    /** Returns the container. Dispose of it when the state is no longer needed. */
     public ContainerRuntime container() {
         return Objects.requireNonNull(container);
     }
 
-    @Override
+    /** Returns an estimate of its memory in bytes. It grows with each operation. */
     public long bytes() {
         return bytes;
     }
 
-    @Override
+    /**
+     * Applies all messages that the service has stored.
+     *
+     * @param outcome fails if a request fails, or if the service has another history than the one that was read. The
+     *                document must be loaded again then
+     */
     public void update(Outcome<Boolean> outcome) {
         findSummary(1, outcome);
     }

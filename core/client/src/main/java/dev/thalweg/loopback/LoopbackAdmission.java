@@ -1,9 +1,11 @@
 package dev.thalweg.loopback;
 
 import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.internal.BatchAssembler;
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaSource;
 import dev.thalweg.container.internal.SubstituteSummary;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.json.ProtocolException;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class LoopbackAdmission implements LoopbackChecks.Batches {
     private final ChannelTypes types = ChannelTypes.of(DataTypes.all().toArray(new ChannelType<?>[0]));
     /* Both by document. */
-    private final Map<String, Replica> replicas = new HashMap<>();
+    private final Map<String, ContainerReplica> replicas = new HashMap<>();
     private final Map<String, Map<String, String>> sessionUsers = new HashMap<>();
     private final BiConsumer<String, Throwable> failures;
 
@@ -92,7 +94,8 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
     @Override
     public SequencedMessage withPlaces(LoopbackDocument document, SummaryStore objects, SequencedMessage proposal) {
         try {
-            Replica replica = types.replica(new Replica.Source(document.documentId, document.latestSummary(),
+            ContainerReplica replica = new ContainerReplica(types,
+                    new ReplicaSource(document.documentId, document.latestSummary(),
                     Long.MAX_VALUE, new HashMap<>()).whenLoaded(loaded -> LastPlaces.follow(loaded, false)));
             while (replica.sequenceNumber() < proposal.referenceSequenceNumber()) {
                 replica.apply(document.log().get(replica.sequenceNumber()));
@@ -106,7 +109,7 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
 
     private Decision check(LoopbackDocument document, List<SequencedMessage> messages, Client client,
             @Nullable LoopbackChecks rules) {
-        Replica.Batch batch = null;
+        ReplicaBatch batch = null;
         Decision decision;
         try {
             batch = replica(document, rules != null).prepare(messages);
@@ -138,11 +141,11 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
         return decision;
     }
 
-    private Replica replica(LoopbackDocument document, boolean ruled) throws ProtocolException {
+    private ContainerReplica replica(LoopbackDocument document, boolean ruled) throws ProtocolException {
         String id = document.documentId;
-        Replica replica = replicas.get(id);
+        ContainerReplica replica = replicas.get(id);
         if (replica == null) {
-            replica = types.replica(new Replica.Source(id, document.latestSummary(), Long.MAX_VALUE,
+            replica = new ContainerReplica(types, new ReplicaSource(id, document.latestSummary(), Long.MAX_VALUE,
                     sessionUsers.computeIfAbsent(id, absent -> new HashMap<>()))
                     .whenLoaded(loaded -> LastPlaces.follow(loaded, ruled)));
             replicas.put(id, replica);

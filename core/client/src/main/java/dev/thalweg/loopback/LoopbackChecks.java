@@ -1,7 +1,7 @@
 package dev.thalweg.loopback;
 
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
@@ -39,10 +39,10 @@ interface LoopbackChecks {
     boolean applies(String documentId);
 
     /** Called before any check applies a batch of a document that has rules. */
-    void prepare(String documentId, Replica.Batch batch);
+    void prepare(String documentId, ReplicaBatch batch);
 
     /** Passes a batch to the rules of a document that has some. Throws what a rule throws. */
-    Decision check(String documentId, Replica.Batch batch, Client client);
+    Decision check(String documentId, ReplicaBatch batch, Client client);
 
     /** Sequences messages in whole batches, which it checks. */
     interface Batches {

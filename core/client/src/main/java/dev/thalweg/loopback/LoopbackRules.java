@@ -1,8 +1,10 @@
 package dev.thalweg.loopback;
 
 import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaSource;
 import dev.thalweg.container.internal.SubstituteSummary;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.driver.DocumentService.StoredSummary;
@@ -51,7 +53,7 @@ final class LoopbackRules implements LoopbackChecks {
             }
             SummaryStore store = new SummaryStore(new MemoryObjectStore());
             String commit = Scribe.create(store, documentId, summary, ProtocolState.initial(), 0).latest();
-            String reason = own.checkNew(types, new Replica.Source(documentId,
+            String reason = own.checkNew(types, new ReplicaSource(documentId,
                     new StoredSummary(commit, store.read(store.commit(commit).tree())), Long.MAX_VALUE,
                     new HashMap<>()), new EditAuthor(user, scopes));
             return reason == null ? null : Failure.permanent(Rules.REJECTED_DOCUMENT, reason);
@@ -70,7 +72,8 @@ final class LoopbackRules implements LoopbackChecks {
             return message;
         }
         StoredSummary latest = document.latestSummary();
-        Replica replica = types.replica(new Replica.Source(document.documentId, latest, Long.MAX_VALUE, new HashMap<>())
+        ContainerReplica replica = new ContainerReplica(types,
+                new ReplicaSource(document.documentId, latest, Long.MAX_VALUE, new HashMap<>())
                 .whenLoaded(loaded -> LastPlaces.follow(loaded, true)));
         SubstituteSummary.Parent parent = new SubstituteSummary.Parent(latest.handle(), replica.sequenceNumber(),
                 latest.tree());
@@ -91,12 +94,12 @@ final class LoopbackRules implements LoopbackChecks {
     }
 
     @Override
-    public void prepare(String documentId, Replica.Batch batch) {
+    public void prepare(String documentId, ReplicaBatch batch) {
         rules.of(documentId).prepare(batch);
     }
 
     @Override
-    public Decision check(String documentId, Replica.Batch batch, Client client) {
+    public Decision check(String documentId, ReplicaBatch batch, Client client) {
         return rules.of(documentId).check(batch, new EditAuthor(client.user(), client.scopes()));
     }
 }

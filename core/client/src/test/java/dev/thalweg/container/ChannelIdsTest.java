@@ -3,7 +3,6 @@ package dev.thalweg.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
-import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.fakes.RecordedOutcome;
@@ -80,7 +79,7 @@ class ChannelIdsTest {
         Peer ada = rig.detached();
         createThree(ada.container);
         rig.attach(ada);
-        RecordedOutcome<Mergeable> draft = new RecordedOutcome<>();
+        RecordedOutcome<OpenDraft> draft = new RecordedOutcome<>();
         new DocumentVersions(rig.services(rig.link(), ContainerServices.WRITER), rig.documentId).draft(Rig.SCHEMA,
                 draft);
         Peer ben = rig.join();

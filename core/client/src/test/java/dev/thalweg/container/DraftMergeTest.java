@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
-import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
@@ -31,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DraftMergeTest {
     private Rig rig = new Rig();
     private Peer ada = rig.create();
-    private Mergeable copy;
+    private OpenDraft copy;
     private Peer draft;
 
     private void open() {
@@ -41,7 +40,7 @@ class DraftMergeTest {
     private void open(Integer point) {
         LoopbackLink link = rig.service.link();
         DocumentVersions versions = new DocumentVersions(rig.services(link, ContainerServices.WRITER), rig.documentId);
-        RecordedOutcome<Mergeable> opened = new RecordedOutcome<>();
+        RecordedOutcome<OpenDraft> opened = new RecordedOutcome<>();
         if (point == null) {
             versions.draft(Rig.SCHEMA, opened);
         } else {

@@ -3,7 +3,7 @@ package dev.thalweg.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.internal.GarbageState;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaProblem;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.directory.SharedDirectory;
@@ -39,7 +39,7 @@ class GarbageTest {
         RecordedOutcome<StoredSummary> summary = new RecordedOutcome<>();
         rig.service.link().open(rig.documentId).latestSummary(summary);
         rig.service.settle();
-        replica = (ContainerReplica) Replica.load(rig.types, rig.documentId, summary.get());
+        replica = (ContainerReplica) ContainerReplica.load(rig.types, rig.documentId, summary.get());
     }
 
     /* Returns the reasons for which batches since the last call would be rejected. These are not applied. */
@@ -48,9 +48,9 @@ class GarbageTest {
         List<String> rejected = new ArrayList<>();
         for (SequencedMessage message : rig.service.log(rig.documentId)) {
             if (message.sequenceNumber() > replica.sequenceNumber()) {
-                Replica.Problem problem = replica.prepare(List.of(message)).problem();
+                ReplicaProblem problem = replica.prepare(List.of(message)).problem();
                 if (problem != null) {
-                    assertThat(problem.kind()).isEqualTo(Replica.Problem.Kind.REMOVED);
+                    assertThat(problem.kind()).isEqualTo(ReplicaProblem.Kind.REMOVED);
                     rejected.add(problem.reason());
                 }
                 replica.apply(problem == null ? message : new SequencedMessage(message.clientId(),

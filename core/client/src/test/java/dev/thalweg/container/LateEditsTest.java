@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
 import dev.thalweg.container.Rig.Peer;
-import dev.thalweg.container.internal.Mergeable;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
@@ -293,7 +292,7 @@ class LateEditsTest {
     @ParameterizedTest
     @EnumSource
     void aDraftKeepsItsEditsAndStoresNothing(Conflict conflict) {
-        RecordedOutcome<Mergeable> opened = new RecordedOutcome<>();
+        RecordedOutcome<OpenDraft> opened = new RecordedOutcome<>();
         new DocumentVersions(rig.services(rig.link(), ContainerServices.WRITER), rig.documentId).draft(PARTS, opened);
         settle();
         Container draft = opened.get().container();

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerOptions;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
@@ -222,7 +222,7 @@ class ReplicaRandomIT {
             await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).ignoreExceptions()
                     .failFast(() -> assertThat(refusals).isEmpty()).untilAsserted(() -> {
                         Map<String, JsonValue> replica = join(onDocument(document -> {
-                            Replica state = Objects.requireNonNull(document.replica(), document.unreadable());
+                            ContainerReplica state = Objects.requireNonNull(document.replica(), document.unreadable());
                             assertThat(state.container().quarantined()).isEmpty();
                             return state(state.container());
                         }));

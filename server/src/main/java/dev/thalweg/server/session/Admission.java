@@ -1,8 +1,11 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.ContainerSize;
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaSize;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaOperation;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
@@ -101,7 +104,7 @@ final class Admission {
         if (blocked != null) {
             return blocked;
         }
-        Replica.Batch edit = null;
+        ReplicaBatch edit = null;
         Decision unreadable = null;
         Decision decision;
         try {
@@ -109,11 +112,11 @@ final class Admission {
                 if (limited(member.client())) {
                     replica.require();
                 }
-                Replica state = replica.get(unwritten);
+                ContainerReplica state = replica.get(unwritten);
                 try {
                     edit = state == null ? null : state.prepare(messages, memory::require);
                     unreadable = state == null ? Decision.unreadable(String.valueOf(replica.unreadable())) : null;
-                } catch (Replica.TooLarge e) {
+                } catch (ReplicaTooLarge e) {
                     unreadable = Decision.tooLarge(e);
                 }
             }
@@ -215,7 +218,7 @@ final class Admission {
     }
 
     private Decision judge(Submission submission, String user) throws Exception {
-        Replica.Batch edit = submission.edit();
+        ReplicaBatch edit = submission.edit();
         if (edit == null) {
             return ask(submission, user);
         }
@@ -224,7 +227,7 @@ final class Admission {
             return known;
         }
         // Other edits are stored unchecked when the document has become too large for a replica.
-        ReplicaSize size = edit.replica().size();
+        ContainerSize size = edit.replica().size();
         Supplier<Decision> growth = size.mayExceed(edit)
                 && (limited(submission.client()) || context.replicas().summaries().reserved(key)) ? size.before(edit)
                         : null;
@@ -235,8 +238,8 @@ final class Admission {
     }
 
     /* No summary could be written with such an attachment. An erasure deletes an upload if an unused one has the same bytes. */
-    private boolean lacksBytes(Replica.Batch edit) throws StoreException {
-        for (Replica.Operation operation : edit.operations()) {
+    private boolean lacksBytes(ReplicaBatch edit) throws StoreException {
+        for (ReplicaOperation operation : edit.operations()) {
             if (operation.type().equals("blobAttach") && operation.metadata().get("blobId") instanceof JsonString id) {
                 ObjectInfo stored = GitObject.isId(id.value()) ? context.replicas().store().objectInfo(key, id.value())
                         : null;

@@ -1,6 +1,7 @@
 package dev.thalweg.server.session;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.session.internal.Replicas;
@@ -33,7 +34,7 @@ final class DocumentReplica {
     /* Concurrent, because a check that was given up may still apply its batch to an earlier replica. */
     private final Map<String, String> sessionUsers = new ConcurrentHashMap<>();
     /* Set only during a round, so that an evicted replica is garbage. */
-    private @Nullable Replica current;
+    private @Nullable ContainerReplica current;
     private @Nullable String unreadable;
     private boolean required;
     private long capacity;
@@ -60,7 +61,7 @@ final class DocumentReplica {
      * @param summarized whether it writes a new latest summary, from which the next replica is loaded
      */
     void end(boolean summarized) {
-        Replica replica = current;
+        ContainerReplica replica = current;
         current = null;
         if (summarized) {
             unreadable = null;
@@ -83,7 +84,7 @@ final class DocumentReplica {
      * @param unwritten the messages that follow the log
      */
     @Nullable
-    Replica get(List<LoggedMessage> unwritten) throws StoreException {
+    ContainerReplica get(List<LoggedMessage> unwritten) throws StoreException {
         if (current == null && (unreadable == null || replicas.capacity(key, required) > capacity)) {
             unreadable = null;
             load(unwritten);
@@ -109,13 +110,13 @@ final class DocumentReplica {
 
     /** Applies a message that was sequenced without the replica, if that is loaded. */
     void follow(SequencedMessage message) {
-        Replica replica = current;
+        ContainerReplica replica = current;
         if (replica == null || replica.sequenceNumber() >= message.sequenceNumber()) {
             return;
         }
         try {
             replica.apply(message);
-        } catch (Replica.TooLarge e) {
+        } catch (ReplicaTooLarge e) {
             discard();
             unreadable = e.getMessage();
         } catch (RuntimeException | StackOverflowError e) {
@@ -161,7 +162,7 @@ final class DocumentReplica {
         return replicas.hasRoomFor(lastBytes) && spare.prepare(() -> {
             long start = System.nanoTime();
             try {
-                Replica replica = replicas.read(key, limit, sessionUsers);
+                ContainerReplica replica = replicas.read(key, limit, sessionUsers);
                 context.monitor().replicaLoaded(key, System.nanoTime() - start);
                 return replica;
             } catch (StoreException | ProtocolException e) {
@@ -182,8 +183,8 @@ final class DocumentReplica {
         long cpuStart = cpuNanos();
         try {
             capacity = replicas.capacity(key, required);
-            Replica taken = spare.take();
-            Replica replica = taken != null ? taken : replicas.read(key, capacity, sessionUsers);
+            ContainerReplica taken = spare.take();
+            ContainerReplica replica = taken != null ? taken : replicas.read(key, capacity, sessionUsers);
             if (replica == null) {
                 unreadable = "it has no summary";
                 return;
@@ -202,7 +203,7 @@ final class DocumentReplica {
                 loadNanos = cpuStart < 0 ? nanos : Math.max(0, cpuNanos() - cpuStart);
                 context.monitor().replicaLoaded(key, nanos);
             }
-        } catch (ProtocolException | Replica.TooLarge e) {
+        } catch (ProtocolException | ReplicaTooLarge e) {
             unreadable = e.getMessage();
         }
     }

@@ -1,8 +1,8 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.container.ContainerSize;
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaSize;
+import dev.thalweg.container.internal.ReplicaBatch;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.session.internal.StorageMeter;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -39,7 +39,7 @@ final class EditQuota {
      * @param unwritten the messages between the log and the batch
      * @param checks makes all other decisions, and applies the batch if it accepts it
      */
-    Decision decide(Replica.@Nullable Batch edit, List<SequencedMessage> messages, List<LoggedMessage> unwritten,
+    Decision decide(@Nullable ReplicaBatch edit, List<SequencedMessage> messages, List<LoggedMessage> unwritten,
             Callable<Decision> checks) throws Exception {
         StorageMeter meter = usage.meter(tenantId, false);
         if (meter == null) {
@@ -61,7 +61,7 @@ final class EditQuota {
         if (edit.operations().stream().allMatch(operation -> BOOKKEEPING.contains(operation.type()))) {
             return checks.call();
         }
-        ReplicaSize size = edit.replica().size();
+        ContainerSize size = edit.replica().size();
         long before = size.content();
         Decision decision = checks.call();
         return decision instanceof Decision.Accept && size.content() >= before ? deferral : decision;

@@ -1,8 +1,8 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.internal.BatchAssembler;
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.DocumentMessage;
@@ -99,7 +99,7 @@ final class Ordering {
 
         /** Returns the replica with all messages of this round so far, or null if the document cannot be read. */
         @Nullable
-        Replica replica() throws StoreException {
+        ContainerReplica replica() throws StoreException {
             return replica.get(batch.messages());
         }
     }
@@ -604,7 +604,7 @@ final class Ordering {
         }
 
         @Override
-        public @Nullable Replica replica() throws StoreException {
+        public @Nullable ContainerReplica replica() throws StoreException {
             usedReplica = true;
             return round.replica();
         }

@@ -1,8 +1,8 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaSummaries;
+import dev.thalweg.container.ContainerSummaries;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
@@ -80,7 +80,7 @@ final class OwnSummary {
 
     /** Returns why the service cannot summarize a document until a client has done so, or null if it can. */
     static @Nullable String unreadable(OpenDocument document, Version latest) throws StoreException {
-        Replica replica = document.replica();
+        ContainerReplica replica = document.replica();
         if (replica != null && !replica.summaries().loadedFrom().equals(latest.id())
                 && replica.summaries().unreadable() != null) {
             // The latest summary may contain what this replica has ignored.
@@ -98,7 +98,7 @@ final class OwnSummary {
         if (latest == null || unreadable != null) {
             return new SummaryResult.Unreadable(String.valueOf(unreadable));
         }
-        ReplicaSummaries replica = Objects.requireNonNull(document.replica()).summaries();
+        ContainerSummaries replica = Objects.requireNonNull(document.replica()).summaries();
         // No quota applies, because old operations and unused attachments are deleted only after a summary.
         String notNow = context.committer().full();
         notNow = notNow == null ? replica.prepare(latest.sequenceNumber()) : notNow;

@@ -1,7 +1,7 @@
 package dev.thalweg.server.session;
 
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaSummaries.Content;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.ContainerSummaries.Content;
 import dev.thalweg.container.internal.SubstituteSummary;
 import dev.thalweg.container.internal.SubstituteSummary.Parent;
 import dev.thalweg.json.ProtocolException;
@@ -86,7 +86,8 @@ final class ProposedSummaries {
         SummaryVerdict verdict;
         try {
             Version latest = Version.latest(context.replicas().store(), key);
-            Replica replica = context.replicas().read(key, new HashMap<>(), proposal.referenceSequenceNumber());
+            ContainerReplica replica = context.replicas()
+                    .read(key, new HashMap<>(), proposal.referenceSequenceNumber());
             verdict = latest == null || replica == null
                     ? Summaries.refusal(proposal, "the document has no previous summary")
                     : context.summaries().judge(key, staged, SubstituteSummary.write(proposal, replica,
@@ -135,7 +136,7 @@ final class ProposedSummaries {
     /* Without them, the next replica would decide differently about the edits of limited tokens. */
     private void addPlaces(SequencedMessage proposal, SummaryVerdict without) throws StoreException, ProtocolException {
         StagedObjects staged = new StagedObjects(context.replicas().store(), key);
-        Replica replica = context.replicas().read(key, new HashMap<>(), proposal.referenceSequenceNumber());
+        ContainerReplica replica = context.replicas().read(key, new HashMap<>(), proposal.referenceSequenceNumber());
         SummaryVerdict verdict = replica == null ? without : context.summaries().judge(key, staged,
                 SubstituteSummary.withPlaces(proposal, replica, new SummaryStore(staged)), context.now());
         if (verdict.commit() == null) {

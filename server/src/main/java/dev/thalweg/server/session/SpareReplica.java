@@ -1,6 +1,6 @@
 package dev.thalweg.server.session;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.server.session.internal.Replicas;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +28,12 @@ final class SpareReplica {
      * @param then runs on another thread when the load that this call begins has ended
      * @return whether a load is running
      */
-    synchronized boolean prepare(Supplier<@Nullable Replica> load, Runnable then) {
+    synchronized boolean prepare(Supplier<@Nullable ContainerReplica> load, Runnable then) {
         if (!loaded && !loading) {
             loading = true;
             int before = drops;
             replicas.threads().execute(() -> {
-                Replica replica = null;
+                ContainerReplica replica = null;
                 try {
                     replica = load.get();
                 } finally {
@@ -45,7 +45,7 @@ final class SpareReplica {
         return loading;
     }
 
-    private synchronized void finish(@Nullable Replica replica, int dropsBefore) {
+    private synchronized void finish(@Nullable ContainerReplica replica, int dropsBefore) {
         loading = false;
         loaded = drops == dropsBefore;
         if (loaded && replica != null) {
@@ -60,7 +60,7 @@ final class SpareReplica {
     }
 
     /** Hands it over when a running load has ended, or returns null if there is none. It lacks the messages since its load. */
-    synchronized @Nullable Replica take() {
+    synchronized @Nullable ContainerReplica take() {
         try {
             // A load of the caller's own would have to wait for that one, too.
             while (loading) {
@@ -69,7 +69,7 @@ final class SpareReplica {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        Replica replica = replicas.get(this);
+        ContainerReplica replica = replicas.get(this);
         forget();
         return replica;
     }

@@ -1,9 +1,11 @@
 package dev.thalweg.server.session;
 
 import dev.thalweg.bytes.Percent;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaSummaries.Content;
-import dev.thalweg.container.internal.ReplicaSummaries.Part;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.ContainerSummaries.Content;
+import dev.thalweg.container.ContainerSummaries.Part;
+import dev.thalweg.container.internal.ReplicaSource;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.session.internal.DocumentTask.OpenDocument;
@@ -84,7 +86,7 @@ final class SummaryCheck {
     /** Returns what the summary must lead to, or null if the service cannot read the document. */
     @Nullable
     Content expected(OpenDocument document) throws StoreException {
-        Replica replica = document.replica();
+        ContainerReplica replica = document.replica();
         keepsPlaces = replica != null && replica.summaries().places() != null;
         return replica == null ? null : replica.summaries().content(differing, parentSequenceNumber);
     }
@@ -100,13 +102,13 @@ final class SummaryCheck {
         try {
             String tree = only(expected.parts());
             return replicas.loads().<@Nullable String, RuntimeException>run(Loads.Purpose.READING, key, load -> {
-                Replica loaded = Replicas.TYPES.replica(new Replica.Source(key.documentId(),
+                ContainerReplica loaded = new ContainerReplica(Replicas.TYPES, new ReplicaSource(key.documentId(),
                         new StoredSummary(commit, load.counting(objects.objects()).readWithoutAttachments(tree)),
                         replicas.maxBytes(), new HashMap<>()));
                 replicas.follow(load, key, loaded, expected.sequenceNumber());
                 return loaded.summaries().difference(expected);
             });
-        } catch (ProtocolException | Replica.TooLarge e) {
+        } catch (ProtocolException | ReplicaTooLarge e) {
             return "it cannot be loaded: " + e.getMessage();
         }
     }

@@ -1,6 +1,6 @@
 package dev.thalweg.server.session;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
@@ -347,7 +347,7 @@ final class SummarySchedule {
         if (purpose == Purpose.COLLECT_GARBAGE) {
             return result.complete(context.replicas().collection().collect(document, context.now()));
         }
-        Replica replica = Objects.requireNonNull(document.replica());
+        ContainerReplica replica = Objects.requireNonNull(document.replica());
         if (reason == Reason.CHECK
                 || reason.yieldsToSummarizer() && !control.reserved(key) && hasSummarizer(replica)) {
             return result.complete(null);
@@ -392,7 +392,7 @@ final class SummarySchedule {
      * Without a new summary, deleted content would stay readable for tokens with a limited history, and retention could
      * delete nothing. The latest one has what was deleted after its minimum sequence number.
      */
-    private boolean deletesNothing(Replica replica, Version latest) throws StoreException, ProtocolException {
+    private boolean deletesNothing(ContainerReplica replica, Version latest) throws StoreException, ProtocolException {
         return control.keepsHistory() && Insertions.onlyAfter(replica, latest.sequenceNumber()) && !keepsEdits(latest);
     }
 
@@ -438,7 +438,7 @@ final class SummarySchedule {
         });
     }
 
-    private static boolean hasSummarizer(Replica replica) {
+    private static boolean hasSummarizer(ContainerReplica replica) {
         return replica.container().quorum().members().values().stream()
                 .anyMatch(member -> "summarizer".equals(member.client().type()));
     }

@@ -2,7 +2,7 @@ package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.DocumentVersions;
-import dev.thalweg.container.internal.Mergeable;
+import dev.thalweg.container.OpenDraft;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ final class Drafts {
 
     private final class Open {
         final Tab tab;
-        Mergeable copy;
+        OpenDraft copy;
         /* Whether the service has, or may have, any of its edits. */
         boolean stored;
 
@@ -116,7 +116,7 @@ final class Drafts {
             int wanted = earlier < 0 ? world.head() : earlier;
             DocumentVersions versions = new DocumentVersions(world.services(tab.link, tab.program),
                     Node.KEY.documentId());
-            Outcome<Mergeable> opened = world.call(tab + " opens", tab.program, this::opened, failure -> {
+            Outcome<OpenDraft> opened = world.call(tab + " opens", tab.program, this::opened, failure -> {
                 requireExpected(failure, failure.retryable() || oracle.kept.mayLack(wanted));
                 tab.kill();
             });
@@ -129,7 +129,7 @@ final class Drafts {
             });
         }
 
-        private void opened(Mergeable opened) {
+        private void opened(OpenDraft opened) {
             Container container = opened.container();
             copy = opened;
             point = container.sequenceNumber();

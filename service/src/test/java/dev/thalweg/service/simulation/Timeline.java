@@ -1,6 +1,7 @@
 package dev.thalweg.service.simulation;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.ReplicaProblem;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
@@ -13,7 +14,7 @@ import dev.thalweg.server.storage.StoreWrite;
 /** Shows the oracle each stored state. Its reader follows the whole log, and so depends on no later summary. */
 final class Timeline {
     private final World world;
-    private Replica reader;
+    private ContainerReplica reader;
 
     Timeline(World world) {
         this.world = world;
@@ -36,7 +37,7 @@ final class Timeline {
 
     private void apply(LoggedMessage logged) throws ProtocolException {
         SequencedMessage message = logged.read();
-        Replica.Problem problem = reader.apply(message);
+        ReplicaProblem problem = reader.apply(message);
         world.oracle.require(problem == null, Invariant.NO_ERRORS, () -> "a stored operation fails: " + problem);
         world.oracle.kept.stored(message.sequenceNumber(), message.timestamp());
         if (message.type() == MessageType.OP) {

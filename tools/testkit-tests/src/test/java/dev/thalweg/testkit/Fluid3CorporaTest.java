@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.thalweg.container.ChannelTypes;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.driver.DocumentService.StoredSummary;
@@ -36,7 +36,7 @@ class Fluid3CorporaTest {
         assumeTrue(Files.exists(file), "there is no " + file);
         JsonObject recording = (JsonObject) JsonValue.parse(Files.readString(file));
 
-        Replica replica = load(recording.object("first"));
+        ContainerReplica replica = load(recording.object("first"));
         for (JsonValue message : recording.array("ops").values()) {
             assertThat(replica.prepare(List.of(SequencedMessage
                     .read(new JsonReader(message.toJson(), JsonLimits.DEFAULT)))).apply()).as("%s", message).isNull();
@@ -48,14 +48,15 @@ class Fluid3CorporaTest {
         assertThat(items(tree(load(last)))).containsExactly(items(last).getLast());
     }
 
-    private static Replica load(JsonObject summary) throws ProtocolException {
-        Replica replica = Replica.load(ChannelTypes.of(DataTypes.all().toArray(ChannelType<?>[]::new)), "document",
+    private static ContainerReplica load(JsonObject summary) throws ProtocolException {
+        ContainerReplica replica = ContainerReplica.load(
+                ChannelTypes.of(DataTypes.all().toArray(ChannelType<?>[]::new)), "document",
                 new StoredSummary("recorded", Summaries.fromJson(summary)));
         assertThat(replica.unreadable(null)).isNull();
         return replica;
     }
 
-    private static JsonValue tree(Replica replica) {
+    private static JsonValue tree(ContainerReplica replica) {
         return replica.container().object("tree", SharedTree.TYPE).snapshot();
     }
 

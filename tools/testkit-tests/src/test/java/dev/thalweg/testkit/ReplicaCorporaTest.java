@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaSource;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.map.SharedMap;
@@ -58,13 +61,13 @@ class ReplicaCorporaTest {
 
     @Test
     void aCompressedBatchIsNotParsedIfItNeedsTooMuchMemory() throws Exception {
-        Replica replica = ChannelTypes.of(SharedMap.TYPE).replica(
-                new Replica.Source("document", summary(SharedMap.TYPE, JsonObject.EMPTY), 1_000_000, new HashMap<>()));
+        ContainerReplica replica = new ContainerReplica(ChannelTypes.of(SharedMap.TYPE),
+                new ReplicaSource("document", summary(SharedMap.TYPE, JsonObject.EMPTY), 1_000_000, new HashMap<>()));
         byte[] packed = Lz4Frame.encode(("[[" + "0,".repeat(100_000) + "0]]").getBytes(StandardCharsets.UTF_8));
         SequencedMessage message = new SequencedMessage("c0", 1, 0, 1, 0, MessageType.OP,
                 MessageBody.nested(JsonObject.of("packedContents", JsonValue.of(Blobs.encode(packed)))), null, "lz4",
                 null, 0);
-        assertThatThrownBy(() -> replica.prepare(List.of(message))).isInstanceOf(Replica.TooLarge.class);
+        assertThatThrownBy(() -> replica.prepare(List.of(message))).isInstanceOf(ReplicaTooLarge.class);
         assertThat(replica.sequenceNumber()).isZero();
     }
 
@@ -89,10 +92,10 @@ class ReplicaCorporaTest {
         StructureModel<?> model = Models.find(script.string("dds"));
         ChannelType<?> type = model == null ? SharedTree.TYPE : model.type();
         JsonObject initial = Objects.requireNonNullElse(script.optionalObject("initial"), JsonObject.EMPTY);
-        Replica replica = Replica.load(ChannelTypes.of(type), "document", summary(type, initial));
+        ContainerReplica replica = ContainerReplica.load(ChannelTypes.of(type), "document", summary(type, initial));
         int operations = 0;
         for (JsonValue entry : script.array("log").values()) {
-            Replica.Batch batch = replica.prepare(List.of(message((JsonObject) entry)));
+            ReplicaBatch batch = replica.prepare(List.of(message((JsonObject) entry)));
             assertThat(batch.apply()).as("%s, seed %s: %s", script.get("dds"), script.get("seed"), entry).isNull();
             operations += batch.operations().size();
         }

@@ -1,5 +1,6 @@
 package dev.thalweg.container.internal;
 
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the messages of one connection until they form a complete batch: all chunks of a message, and all messages
- * between the marks of a batch that is not grouped. It validates nothing; {@link Replica#prepare} does.
+ * between the marks of a batch that is not grouped. It validates nothing; {@link ContainerReplica#prepare} does.
  */
 public final class BatchAssembler {
     /* What a message takes without its contents, in characters. */

@@ -44,7 +44,7 @@ public sealed interface Decision {
     record Duplicate(String reason) implements Decision {}
 
     /** Returns the decision for a batch that has a problem, or none. */
-    static Decision of(Replica.@Nullable Problem problem) {
+    static Decision of(@Nullable ReplicaProblem problem) {
         if (problem == null) {
             return ACCEPT;
         }
@@ -63,13 +63,13 @@ public sealed interface Decision {
         };
     }
 
-    /** Returns the decision for a batch that {@linkplain Replica.Batch#missesCopy misses a copy}. */
+    /** Returns the decision for a batch that {@linkplain ReplicaBatch#missesCopy misses a copy}. */
     static Decision outdated() {
         return new Defer(Reasons.outdated(), 0);
     }
 
     /** Returns the decision for a batch that must be checked, but needs too much memory for that. */
-    static Decision tooLarge(Replica.TooLarge cause) {
+    static Decision tooLarge(ReplicaTooLarge cause) {
         return new Reject("The edit is too large to be checked: " + cause.getMessage());
     }
 
@@ -82,14 +82,14 @@ public sealed interface Decision {
     }
 
     /** Returns the decision for a batch whose check has thrown an exception. */
-    static Decision failed(Replica.@Nullable Batch batch, String reason) {
+    static Decision failed(@Nullable ReplicaBatch batch, String reason) {
         // A check may have failed only because it has applied a batch that is malformed.
         Decision own = of(batch == null ? null : batch.problem());
         return own instanceof Accept ? new Defer(reason, 1) : own;
     }
 
     /** Completes the decision of the checks: an accepted batch is applied, and a problem of the batch has priority. */
-    default Decision conclude(Replica.Batch batch) {
+    default Decision conclude(ReplicaBatch batch) {
         Decision own = of(this instanceof Accept ? batch.apply() : batch.problem());
         return own instanceof Accept ? this : own;
     }

@@ -1,6 +1,8 @@
 package dev.thalweg.container.internal;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.ContainerSummaries;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
@@ -20,7 +22,7 @@ import java.util.List;
  * only adds what clients do not know.
  */
 public final class SubstituteSummary {
-    /** The name of the blob with the {@linkplain Replica#keepPlaces last places}. */
+    /** The name of the blob with the {@linkplain ContainerReplica#keepPlaces last places}. */
     public static final String PLACES = "places";
 
     private static final String GC = "gc";
@@ -30,7 +32,7 @@ public final class SubstituteSummary {
     /**
      * The latest summary of a document.
      *
-     * @param outline see {@link ReplicaSummaries#write}
+     * @param outline see {@link ContainerSummaries#write}
      */
     public record Parent(String commit, int sequenceNumber, SummaryNode.Tree outline) {}
 
@@ -40,10 +42,10 @@ public final class SubstituteSummary {
      * @param replica loaded from the parent, with the later messages up to the reference of the proposal
      * @throws ProtocolException with the reason if no summary can be written
      */
-    public static SequencedMessage write(SequencedMessage proposal, Replica replica, Parent parent,
+    public static SequencedMessage write(SequencedMessage proposal, ContainerReplica replica, Parent parent,
             SummaryStore objects) throws ProtocolException {
         int reference = proposal.referenceSequenceNumber();
-        ReplicaSummaries summaries = replica.summaries();
+        ContainerSummaries summaries = replica.summaries();
         String refusal = replica.sequenceNumber() != reference || !summaries.loadedFrom().equals(parent.commit())
                 ? "there is a newer one" : summaries.unreadable();
         refusal = refusal == null ? summaries.prepare(parent.sequenceNumber()) : refusal;
@@ -61,7 +63,7 @@ public final class SubstituteSummary {
      * @param replica with the messages up to the reference of the proposal
      * @throws ProtocolException if the proposal or its summary is invalid
      */
-    public static SequencedMessage withPlaces(SequencedMessage proposal, Replica replica, SummaryStore objects)
+    public static SequencedMessage withPlaces(SequencedMessage proposal, ContainerReplica replica, SummaryStore objects)
             throws ProtocolException {
         String places = replica.summaries().places();
         if (places == null || replica.sequenceNumber() != proposal.referenceSequenceNumber()

@@ -1,6 +1,6 @@
 package dev.thalweg.history.internal;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
@@ -41,7 +41,7 @@ public final class AnchorMoves {
 
     private static boolean isMove(@Nullable JsonValue value) throws ProtocolException {
         JsonObject edit = value instanceof JsonObject envelope
-                ? new Replica.Operation(envelope, JsonObject.EMPTY, 0, "").edit() : null;
+                ? new ReplicaOperation(envelope, JsonObject.EMPTY, 0, "").edit() : null;
         return edit != null && "act".equals(edit.optionalString("type")) && edit.string("key").startsWith("part:")
                 && !edit.object("value").string("opName").equals("delete");
     }

@@ -1,10 +1,12 @@
 package dev.thalweg.history.internal;
 
 import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.Draft;
+import dev.thalweg.container.SimulatedEdit;
 import dev.thalweg.container.internal.EditTooLarge;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaSource;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
@@ -66,20 +68,20 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
      *
      * @throws HistoryException if the point is not kept, or the document cannot be read here
      */
-    public Replica replicaAt(int point) throws X, ProtocolException, HistoryException {
+    public ContainerReplica replicaAt(int point) throws X, ProtocolException, HistoryException {
         String commit = Points.base(source, point).commit();
         try {
-            Replica replica = types.replica(
-                    new Replica.Source(documentId, source.summary(commit), maxBytes, new HashMap<>()));
+            ContainerReplica replica = new ContainerReplica(types,
+                    new ReplicaSource(documentId, source.summary(commit), maxBytes, new HashMap<>()));
             follow(replica, point);
             return replica;
-        } catch (ProtocolException | Replica.TooLarge e) {
+        } catch (ProtocolException | ReplicaTooLarge e) {
             throw unreadable(e);
         }
     }
 
     /** Applies the messages up to a point. */
-    void follow(Replica replica, int point) throws X, ProtocolException, HistoryException {
+    void follow(ContainerReplica replica, int point) throws X, ProtocolException, HistoryException {
         while (replica.sequenceNumber() < point) {
             for (SequencedMessage message : Points.messages(source, replica.sequenceNumber(), point)) {
                 var unused = replica.apply(message);
@@ -89,8 +91,9 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     }
 
     /** Loads a draft at a point that {@link #replicaAt} has been able to load, and applies the messages up to another. */
-    Draft draftAt(int loaded, int point) throws X, ProtocolException, HistoryException {
-        Draft draft = types.draft(documentId, source.summary(Points.base(source, loaded).commit()));
+    SimulatedEdit draftAt(int loaded, int point) throws X, ProtocolException, HistoryException {
+        SimulatedEdit draft = new SimulatedEdit(types, documentId,
+                source.summary(Points.base(source, loaded).commit()));
         for (int at = draft.container().sequenceNumber(); at < point;) {
             for (SequencedMessage message : Points.messages(source, at, point)) {
                 draft.apply(message);
@@ -104,7 +107,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     public Restorer.Request restore(JsonObject arguments, LinkedParts link)
             throws X, ProtocolException, HistoryException {
         String digest = arguments.optionalString("digest");
-        Replica earlier = replicaAt(Points.read(source, arguments, "sequenceNumber"));
+        ContainerReplica earlier = replicaAt(Points.read(source, arguments, "sequenceNumber"));
         RestoreLog<X> log = new RestoreLog<>(this, earlier, link);
         Restorer.Request request = request(arguments, earlier, log, link);
         return digest == null ? request : request.confirmedBy(point -> {
@@ -120,13 +123,14 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     /** Reads the same arguments, and loads what the preview needs. */
     public SimulatedRestore preview(JsonObject arguments, LinkedParts link)
             throws X, ProtocolException, HistoryException {
-        Replica earlier = replicaAt(Points.read(source, arguments, "sequenceNumber"));
+        ContainerReplica earlier = replicaAt(Points.read(source, arguments, "sequenceNumber"));
         RestoreLog<X> log = new RestoreLog<>(this, earlier, link);
         return new SimulatedRestore(this, request(arguments, earlier, log, link), log, source.head());
     }
 
     /* A selection is an element of "parts", so that an earlier release refuses it instead of restoring everything. */
-    private Restorer.Request request(JsonObject arguments, Replica earlier, RestoreLog<X> log, LinkedParts link)
+    private Restorer.Request request(JsonObject arguments, ContainerReplica earlier, RestoreLog<X> log,
+            LinkedParts link)
             throws ProtocolException {
         JsonArray parts = arguments.has("parts") ? arguments.array("parts") : null;
         if (parts != null && parts.size() == 1 && parts.values().get(0) instanceof JsonObject place) {
@@ -151,21 +155,21 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         if (from < source.oldest()) {
             return compare(from, Math.min(to, source.oldest()), to);
         }
-        Replica replica = replicaAt(from);
+        ContainerReplica replica = replicaAt(from);
         try {
             List<JsonValue> edits = edits(replica, to - from > PAGE_MESSAGES ? from + PAGE_MESSAGES : to);
             return JsonObject.builder().put("edits", new JsonArray(edits))
                     .putIfPresent("next", replica.sequenceNumber() < to ? JsonValue.of(replica.sequenceNumber()) : null)
                     .build();
-        } catch (ProtocolException | Replica.TooLarge e) {
+        } catch (ProtocolException | ReplicaTooLarge e) {
             throw unreadable(e);
         }
     }
 
     /* The operations after a named version have been deleted, so one edit without an author stands for them. */
     private JsonObject compare(int from, int next, int to) throws X, ProtocolException, HistoryException {
-        Replica earlier = replicaAt(from);
-        Replica later = replicaAt(next);
+        ContainerReplica earlier = replicaAt(from);
+        ContainerReplica later = replicaAt(next);
         try {
             Comparison comparison = Comparison.of(draftAt(from, from), later);
             BatchChanges batch = ChangeRecorder.apply(earlier, comparison.message());
@@ -178,12 +182,12 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
                     .put("user", Authors.user(JsonObject.EMPTY)).put("changes", new JsonArray(changes)).build();
             return JsonObject.builder().put("edits", changes.isEmpty() ? JsonArray.EMPTY : JsonArray.of(edit))
                     .putIfPresent("next", next < to ? JsonValue.of(next) : null).build();
-        } catch (ProtocolException | Replica.TooLarge | EditTooLarge e) {
+        } catch (ProtocolException | ReplicaTooLarge | EditTooLarge e) {
             throw unreadable(e);
         }
     }
 
-    private List<JsonValue> edits(Replica replica, int last) throws X, ProtocolException, HistoryException {
+    private List<JsonValue> edits(ContainerReplica replica, int last) throws X, ProtocolException, HistoryException {
         Authors authors = new Authors();
         int from = replica.sequenceNumber();
         List<JsonValue> edits = new ArrayList<>();
@@ -241,12 +245,12 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
                         .build();
     }
 
-    private void requireUsable(Replica replica, SequencedMessage applied) throws ProtocolException {
+    private void requireUsable(ContainerReplica replica, SequencedMessage applied) throws ProtocolException {
         if (replica.container().disposed() || replica.sequenceNumber() != applied.sequenceNumber()) {
             throw new ProtocolException("the message " + applied.sequenceNumber() + " closes every client");
         }
         if (replica.bytes() > maxBytes) {
-            throw new Replica.TooLarge(replica.bytes(), maxBytes);
+            throw new ReplicaTooLarge(replica.bytes(), maxBytes);
         }
     }
 

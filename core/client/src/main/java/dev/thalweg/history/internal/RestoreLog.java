@@ -1,6 +1,7 @@
 package dev.thalweg.history.internal;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.restore.internal.Lineage;
@@ -16,15 +17,15 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
     private static final String DELETED = "the operations since the point have been deleted";
 
     private final Replay<X> replay;
-    private final Replica earlier;
+    private final ContainerReplica earlier;
     private final LinkedParts link;
     private final int point;
     private boolean begun;
-    private @Nullable Replica follower;
+    private @Nullable ContainerReplica follower;
     private Lineage lineage = Lineage.empty();
 
     /** Follows what is stored now, so that little is left to do while other restores wait. */
-    RestoreLog(Replay<X> replay, Replica earlier, LinkedParts link) throws X, HistoryException {
+    RestoreLog(Replay<X> replay, ContainerReplica earlier, LinkedParts link) throws X, HistoryException {
         this.replay = replay;
         this.earlier = earlier;
         this.link = link;
@@ -48,7 +49,7 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
                 giveUp(DELETED);
                 return;
             }
-            Replica second = replay.replicaAt(point);
+            ContainerReplica second = replay.replicaAt(point);
             follower = second;
             lineage = Lineage.of(earlier.container(), second);
             link.follow(second);
@@ -67,7 +68,7 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
             }
         } catch (HistoryException e) {
             giveUp(e);
-        } catch (Replica.TooLarge e) {
+        } catch (ReplicaTooLarge e) {
             // The estimate grows with each operation, so this also happens to documents that clients open easily.
             giveUp("the operations since the point need too much memory");
         } catch (ProtocolException e) {

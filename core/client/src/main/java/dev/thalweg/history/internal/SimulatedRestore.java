@@ -3,9 +3,10 @@ package dev.thalweg.history.internal;
 import dev.thalweg.bytes.Hex;
 import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.container.internal.Draft;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.SimulatedEdit;
 import dev.thalweg.container.internal.EditTooLarge;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -28,8 +29,8 @@ import java.util.List;
 public final class SimulatedRestore {
     private final Restorer.Request request;
     private final Lineage lineage;
-    private final Draft draft;
-    private final Replica replica;
+    private final SimulatedEdit draft;
+    private final ContainerReplica replica;
 
     /** Loads the state in which the restore would begin. That may be later than the head of the source. */
     <X extends Exception> SimulatedRestore(Replay<X> replay, Restorer.Request request, RestoreLog<X> log, int point)
@@ -39,7 +40,7 @@ public final class SimulatedRestore {
         replica = replay.replicaAt(loaded);
         try {
             replay.follow(replica, point);
-        } catch (Replica.TooLarge e) {
+        } catch (ReplicaTooLarge e) {
             throw Replay.unreadable(e);
         }
         draft = replay.draftAt(loaded, point);
@@ -87,7 +88,7 @@ public final class SimulatedRestore {
             throw refusal(RestoreRefused.of(e));
         } catch (RestoreRefused e) {
             throw refusal(e);
-        } catch (Replica.TooLarge e) {
+        } catch (ReplicaTooLarge e) {
             throw Replay.unreadable(e);
         }
     }

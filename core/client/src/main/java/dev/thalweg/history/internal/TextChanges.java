@@ -1,7 +1,7 @@
 package dev.thalweg.history.internal;
 
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonArray;
@@ -31,7 +31,7 @@ public record TextChanges(List<TextEdit> earlier, List<JsonObject> edits, List<T
         String name = arguments.string("text");
         int from = Points.read(replay.source(), arguments, "from");
         int to = Points.read(replay.source(), arguments, "to");
-        Replica later = replay.replicaAt(to);
+        ContainerReplica later = replay.replicaAt(to);
         Handle named = name.startsWith("/") && name.length() > 1 ? new Handle(name) : later.parts().roots().get(name);
         if (named == null || !(later.container().resolve(named) instanceof Resolved.Structure found
                 && found.object() instanceof SharedString string)) {

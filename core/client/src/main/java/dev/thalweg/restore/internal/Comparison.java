@@ -1,7 +1,7 @@
 package dev.thalweg.restore.internal;
 
-import dev.thalweg.container.internal.Draft;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.SimulatedEdit;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.Reason;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record Comparison(SequencedMessage message, boolean complete) {
     /** Compares two states. The earlier one is changed. */
-    public static Comparison of(Draft earlier, Replica later) {
+    public static Comparison of(SimulatedEdit earlier, ContainerReplica later) {
         List<Reason> omitted = new ArrayList<>();
         SequencedMessage message = earlier.edit(() -> omitted.addAll(Structures.compare(later, earlier)),
                 later.container());

@@ -1,9 +1,9 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerParts;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaParts;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.PositionalKernel;
@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Copies {
     private final Container earlier;
-    private final ReplicaParts earlierParts;
+    private final ContainerParts earlierParts;
     private final Container present;
     private final boolean anyRemoved;
     /* The paths of copies by those of the removed structures and data stores. */
     private Map<String, String> paths = new HashMap<>();
 
-    Copies(Replica earlier, Container present) {
+    Copies(ContainerReplica earlier, Container present) {
         this.earlier = earlier.container();
         earlierParts = earlier.parts();
         this.present = present;
@@ -111,7 +111,7 @@ final class Copies {
             return otherPath.equals(paths.get(path));
         }
         paths.put(path, otherPath);
-        ReplicaParts.Store store = earlierParts.store(path.substring(1));
+        ContainerParts.Store store = earlierParts.store(path.substring(1));
         return store != null && store.channels().stream()
                 .allMatch(channel -> isCopy(new Handle(path + "/" + channel), new Handle(otherPath + "/" + channel)));
     }

@@ -2,7 +2,8 @@ package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaObserver;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.tree.SharedTree;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Finds in the log with which content trees were initialized. Until its first edit stores it, a tree shows the initial value
  * of its type, which only the application knows.
  */
-final class FirstContents implements Replica.Observer {
+final class FirstContents implements ReplicaObserver {
     /**
      * The first content of a tree.
      *
@@ -50,7 +51,7 @@ final class FirstContents implements Replica.Observer {
     }
 
     @Override
-    public void before(Replica.Operation operation) {
+    public void before(ReplicaOperation operation) {
         String path = operation.path();
         if (path == null) {
             return;
@@ -64,7 +65,7 @@ final class FirstContents implements Replica.Observer {
     }
 
     @Override
-    public void after(Replica.Operation operation) {
+    public void after(ReplicaOperation operation) {
         String path = operation.path();
         if (path == null) {
             return;

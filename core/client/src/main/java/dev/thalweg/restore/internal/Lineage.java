@@ -1,8 +1,8 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.matrix.SharedMatrix;
@@ -65,7 +65,7 @@ public final class Lineage {
     }
 
     /** Returns one that follows the edits of a second replica, which is in the earlier state now. */
-    public static Lineage of(Container earlier, Replica follower) {
+    public static Lineage of(Container earlier, ContainerReplica follower) {
         Lineage lineage = empty();
         for (SharedObject<?, ?> object : Structures.all(earlier)) {
             if (follower.container().resolve(earlier.handle(object)) instanceof Resolved.Structure following) {

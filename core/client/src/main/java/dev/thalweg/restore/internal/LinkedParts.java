@@ -1,7 +1,7 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.protocol.internal.Reason;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,7 +20,7 @@ public interface LinkedParts {
     LinkedParts NONE = (part, only, earlier, present, omit) -> false;
 
     /** Receives a replica in the earlier state, which then applies the log as far as that can be followed. */
-    default void follow(Replica follower) {}
+    default void follow(ContainerReplica follower) {}
 
     /**
      * Restores as much of a part as its link permits. It is called in the transaction of the restore or of its preview.

@@ -3,12 +3,12 @@ package dev.thalweg.restore.internal;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.RejectedEdit;
-import dev.thalweg.container.internal.Draft;
+import dev.thalweg.container.SimulatedEdit;
 import dev.thalweg.container.internal.EditTooLarge;
-import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
@@ -70,10 +70,10 @@ public final class Restorer {
      * @param parts   the names of the parts to restore, or null for all but comments
      * @param only    the place to restore in the one part, or null for whole parts
      */
-    public record Request(String documentId, Replica earlier, Log log, @Nullable List<String> parts,
+    public record Request(String documentId, ContainerReplica earlier, Log log, @Nullable List<String> parts,
             @Nullable Selection only, LinkedParts link, Confirmation confirmation) {
         /** Creates one for whole parts of a document without a link. */
-        public Request(String documentId, Replica earlier, Log log, @Nullable List<String> parts) {
+        public Request(String documentId, ContainerReplica earlier, Log log, @Nullable List<String> parts) {
             this(documentId, earlier, log, parts, null, LinkedParts.NONE, sequenceNumber -> true);
         }
 
@@ -83,7 +83,7 @@ public final class Restorer {
         }
 
         /** Makes its edits in a draft of the present state, and returns what they leave out. */
-        public List<Reason> simulate(Draft present, Lineage lineage) {
+        public List<Reason> simulate(SimulatedEdit present, Lineage lineage) {
             requireParts(present.container());
             return Structures.simulate(this, present, lineage);
         }

@@ -1,11 +1,11 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerParts;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.Draft;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaParts;
+import dev.thalweg.container.SimulatedEdit;
 import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
@@ -49,12 +49,12 @@ final class Structures {
     static final String REMOVED_PLACE = "the selected place, which does not exist in both states";
 
     private final Container earlier;
-    private final ReplicaParts earlierParts;
+    private final ContainerParts earlierParts;
     private final Container present;
     private final Lineage lineage;
     private final Copies copies;
     /* Null for a real restore. A draft can choose the ids of what it creates, but cannot attach anything again. */
-    private final @Nullable Draft draft;
+    private final @Nullable SimulatedEdit draft;
     private final Set<String> restored = new LinkedHashSet<>();
     private final Set<SharedObject<?, ?>> parts;
     private final Map<SharedObject<?, ?>, Handle> handles = new HashMap<>();
@@ -63,7 +63,7 @@ final class Structures {
     private final Set<Reason> omitted = new LinkedHashSet<>();
     private final List<BooleanSupplier> cancellations = new ArrayList<>();
 
-    private Structures(Replica earlier, Container present, Lineage lineage, @Nullable Draft draft) {
+    private Structures(ContainerReplica earlier, Container present, Lineage lineage, @Nullable SimulatedEdit draft) {
         this.earlier = earlier.container();
         earlierParts = earlier.parts();
         this.present = present;
@@ -89,7 +89,7 @@ final class Structures {
     }
 
     /** Makes the same edits in a draft, and returns what was left out. */
-    static List<Reason> simulate(Restorer.Request request, Draft draft, Lineage lineage) {
+    static List<Reason> simulate(Restorer.Request request, SimulatedEdit draft, Lineage lineage) {
         Structures structures = new Structures(request.earlier(), draft.container(), lineage, draft);
         structures.restore(request, Set.of());
         return List.copyOf(structures.omitted);
@@ -100,14 +100,14 @@ final class Structures {
      *
      * @return what was left out
      */
-    static List<Reason> compare(Replica wanted, Draft draft) {
+    static List<Reason> compare(ContainerReplica wanted, SimulatedEdit draft) {
         Structures structures = new Structures(wanted, draft.container(), Lineage.COMPARISON, draft);
         structures.restore(List.copyOf(names(wanted, draft.container())), Set.of(), LinkedParts.NONE);
         return List.copyOf(structures.omitted);
     }
 
     /** Returns the names of the parts of both states. */
-    static Set<String> names(Replica earlier, Container present) {
+    static Set<String> names(ContainerReplica earlier, Container present) {
         Set<String> names = new LinkedHashSet<>(earlier.parts().roots().keySet());
         names.addAll(present.initialObjects().keySet());
         return names;
@@ -315,7 +315,7 @@ final class Structures {
 
     private Handle store(String part, String id) {
         Handle own = new Handle("/" + id);
-        ReplicaParts.Store store = stores.containsKey(id) ? null : earlierParts.store(id);
+        ContainerParts.Store store = stores.containsKey(id) ? null : earlierParts.store(id);
         if (store != null) {
             stores.put(id, own);
             if (missing(own)) {
@@ -326,7 +326,7 @@ final class Structures {
         return stores.getOrDefault(id, own);
     }
 
-    private void recreate(String part, String id, ReplicaParts.Store store) {
+    private void recreate(String part, String id, ContainerParts.Store store) {
         List<SharedObject<?, ?>> objects = new ArrayList<>();
         ContainerSchema.Builder channels = ContainerSchema.builder();
         for (String channel : store.channels()) {

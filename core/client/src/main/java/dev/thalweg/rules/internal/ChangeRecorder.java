@@ -2,8 +2,12 @@ package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaObserver;
+import dev.thalweg.container.internal.ReplicaOperation;
+import dev.thalweg.container.internal.ReplicaProblem;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.sequence.internal.Sequence;
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out what batches do to a replica. The first use reads the whole document, to learn which structure refers to
  * which. After that, the cost follows the batch.
  */
-public final class ChangeRecorder implements Replica.Observer {
+public final class ChangeRecorder implements ReplicaObserver {
     static final String PART_ALIAS = "part:";
     private static final String PART_LABEL = "part:";
     /* Clients look up the parts in this channel when they load a document. */
@@ -39,7 +43,7 @@ public final class ChangeRecorder implements Replica.Observer {
 
     final HandleIndex index = new HandleIndex();
     final SuggestionAuthors suggestions = new SuggestionAuthors();
-    private final Replica replica;
+    private final ContainerReplica replica;
     private final Container container;
     private final Map<SharedObject<?, ?>, Structure> structures = new HashMap<>();
     private final Map<String, Target> stores = new HashMap<>();
@@ -48,7 +52,7 @@ public final class ChangeRecorder implements Replica.Observer {
     private boolean indexed;
 
     /* The batch that is being applied, or the last one, and what it has done so far. */
-    private Replica.@Nullable Batch batch;
+    private @Nullable ReplicaBatch batch;
     private boolean inBatch;
     private int sequenceNumber;
     private BatchChanges current = new BatchChanges();
@@ -57,7 +61,7 @@ public final class ChangeRecorder implements Replica.Observer {
     private final List<Target> newParts = new ArrayList<>();
     private boolean grown;
 
-    private ChangeRecorder(Replica replica) {
+    private ChangeRecorder(ContainerReplica replica) {
         this.replica = replica;
         container = replica.container();
         Subscription unused = container.observeObjects(this::add);
@@ -70,7 +74,7 @@ public final class ChangeRecorder implements Replica.Observer {
      *
      * @throws IllegalStateException if other code has applied it
      */
-    public static BatchChanges apply(Replica.Batch batch) {
+    public static BatchChanges apply(ReplicaBatch batch) {
         return of(batch.replica()).record(batch);
     }
 
@@ -78,7 +82,7 @@ public final class ChangeRecorder implements Replica.Observer {
      * Applies a message of the log and returns what it has done. Unlike rules, the caller gets no change of a tree that
      * the value of an earlier change contains, so each can be applied to the result of the previous one.
      */
-    public static BatchChanges apply(Replica replica, SequencedMessage message) {
+    public static BatchChanges apply(ContainerReplica replica, SequencedMessage message) {
         ChangeRecorder recorder = of(replica);
         recorder.dropUnasked();
         recorder.last.expire();
@@ -96,7 +100,7 @@ public final class ChangeRecorder implements Replica.Observer {
     }
 
     /** Returns the whole content of a replica as changes. The replica must not be used for batches afterwards. */
-    static BatchChanges content(Replica replica) {
+    static BatchChanges content(ContainerReplica replica) {
         ChangeRecorder recorder = new ChangeRecorder(replica);
         recorder.structures.values().forEach(structure -> structure.added = true);
         recorder.requireReadable(null);
@@ -104,7 +108,7 @@ public final class ChangeRecorder implements Replica.Observer {
     }
 
     /** Returns the recorder of a replica. From now on, it follows all messages. */
-    static ChangeRecorder of(Replica replica) {
+    static ChangeRecorder of(ContainerReplica replica) {
         return replica.companion(ChangeRecorder.class, ChangeRecorder::attach);
     }
 
@@ -126,7 +130,7 @@ public final class ChangeRecorder implements Replica.Observer {
         return all;
     }
 
-    private static ChangeRecorder attach(Replica replica) {
+    private static ChangeRecorder attach(ContainerReplica replica) {
         ChangeRecorder recorder = new ChangeRecorder(replica);
         recorder.index.resolve(recorder::target, false, handle -> {}, (holder, target) -> {});
         recorder.reset();
@@ -136,7 +140,7 @@ public final class ChangeRecorder implements Replica.Observer {
         return recorder;
     }
 
-    private BatchChanges record(Replica.Batch next) {
+    private BatchChanges record(ReplicaBatch next) {
         if (next == batch) {
             return last;
         }
@@ -147,7 +151,7 @@ public final class ChangeRecorder implements Replica.Observer {
         last.expire();
         batch = next;
         inBatch = true;
-        Replica.Problem problem;
+        ReplicaProblem problem;
         try {
             problem = next.apply();
         } finally {
@@ -184,7 +188,7 @@ public final class ChangeRecorder implements Replica.Observer {
     }
 
     @Override
-    public void before(Replica.Operation operation) {
+    public void before(ReplicaOperation operation) {
         if (!inBatch && operation.sequenceNumber() != sequenceNumber) {
             last.expire();
             dropUnasked();
@@ -200,7 +204,7 @@ public final class ChangeRecorder implements Replica.Observer {
     }
 
     @Override
-    public void after(Replica.Operation operation) {
+    public void after(ReplicaOperation operation) {
         String alias = alias(operation);
         if (alias != null && alias.startsWith(PART_ALIAS)) {
             findParts();
@@ -211,7 +215,7 @@ public final class ChangeRecorder implements Replica.Observer {
         grown |= alias != null;
     }
 
-    static @Nullable String alias(Replica.Operation operation) {
+    static @Nullable String alias(ReplicaOperation operation) {
         return operation.type().equals("alias") && operation.envelope().get("contents") instanceof JsonObject contents
                 && contents.get("alias") instanceof JsonString alias ? alias.value() : null;
     }

@@ -1,7 +1,8 @@
 package dev.thalweg.rules.internal;
 
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
@@ -14,7 +15,7 @@ final class EditedStrings {
     private EditedStrings() {}
 
     /** Returns the sequence of the string that an operation edits, or null if it edits no string that exists already. */
-    static @Nullable Sequence of(Replica replica, Replica.Operation operation) {
+    static @Nullable Sequence of(ContainerReplica replica, ReplicaOperation operation) {
         String path = operation.path();
         return path != null && replica.container().resolve(new Handle(path)) instanceof Resolved.Structure found
                 ? of(found.object())

@@ -1,7 +1,7 @@
 package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  * do not pay for it.
  */
 public final class LastPlaces {
-    private final Replica replica;
+    private final ContainerReplica replica;
     /* Whether the next replica could not tell from the document that it must start with the summary. */
     private boolean limited;
     private @Nullable ChangeRecorder recorder;
 
-    private LastPlaces(Replica replica) {
+    private LastPlaces(ContainerReplica replica) {
         this.replica = replica;
     }
 
@@ -44,7 +44,7 @@ public final class LastPlaces {
      *
      * @param ruled whether the document has rules
      */
-    public static void follow(Replica replica, boolean ruled) {
+    public static void follow(ContainerReplica replica, boolean ruled) {
         LastPlaces places = new LastPlaces(replica);
         JsonObject stored = replica.keepPlaces(places::write);
         places.limited = !ruled && (stored != null || replica.container().quorum().members().values().stream()

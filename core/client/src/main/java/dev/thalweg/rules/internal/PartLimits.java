@@ -1,7 +1,8 @@
 package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.dds.sequence.internal.Inspector;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.protocol.Client;
@@ -36,7 +37,7 @@ public final class PartLimits {
      * @param edit       null if it has no operations or cannot be read
      * @param unreadable the decision if it cannot be read, otherwise null
      */
-    public static Decision check(Client author, List<SequencedMessage> messages, Replica.@Nullable Batch edit,
+    public static Decision check(Client author, List<SequencedMessage> messages, @Nullable ReplicaBatch edit,
             @Nullable Decision unreadable) {
         List<String> scopes = author.scopes();
         if (Scopes.contain(scopes, Scopes.WRITE)) {
@@ -50,7 +51,7 @@ public final class PartLimits {
         if (edit == null) {
             return Objects.requireNonNull(unreadable);
         }
-        for (Replica.Operation operation : edit.operations()) {
+        for (ReplicaOperation operation : edit.operations()) {
             if (!OPERATIONS.contains(operation.type()) && !addsPermittedPart(operation, scopes)) {
                 return needsAll(operation.type().equals("alias") ? "add parts" : "change the whole document");
             }
@@ -82,13 +83,13 @@ public final class PartLimits {
     }
 
     /* Applies a batch, and adds what it does to each string to a map. */
-    private static BatchChanges apply(Replica.Batch edit, Client author, Map<Sequence, SuggestedEdits> suggested) {
+    private static BatchChanges apply(ReplicaBatch edit, Client author, Map<Sequence, SuggestedEdits> suggested) {
         if (edit.applied()) {
             throw new IllegalStateException("the batch was applied before its suggestions were checked");
         }
         Map<Sequence, @Nullable Inspector> replaced = new HashMap<>(2);
         try {
-            for (Replica.Operation operation : edit.operations()) {
+            for (ReplicaOperation operation : edit.operations()) {
                 Sequence text = EditedStrings.of(edit.replica(), operation);
                 if (text != null && !suggested.containsKey(text)) {
                     SuggestedEdits edits = new SuggestedEdits(author.user());
@@ -126,7 +127,7 @@ public final class PartLimits {
                         : Reasons.partForbidden(part));
     }
 
-    private static boolean addsPermittedPart(Replica.Operation operation, List<String> scopes) {
+    private static boolean addsPermittedPart(ReplicaOperation operation, List<String> scopes) {
         String alias = ChangeRecorder.alias(operation);
         return alias != null && alias.startsWith(ChangeRecorder.PART_ALIAS)
                 && WriteScopes.allowAdding(scopes, alias.substring(ChangeRecorder.PART_ALIAS.length()));

@@ -1,6 +1,7 @@
 package dev.thalweg.rules.internal;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.ReplicaBatch;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.protocol.internal.Authorities;
@@ -22,7 +23,7 @@ final class RuleCall<T> implements Edit<T> {
      *
      * @param batch null for a new document
      */
-    record Subject(String tenantId, Replica replica, Replica.@Nullable Batch batch, BatchChanges changes,
+    record Subject(String tenantId, ContainerReplica replica, @Nullable ReplicaBatch batch, BatchChanges changes,
             EditAuthor author) {}
 
     /* The causes of an exception can form a cycle. */

@@ -1,8 +1,11 @@
 package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.ChannelTypes;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaSource;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -86,12 +89,12 @@ public final class Rules {
      * Must be called before any check applies a batch. The first edit of a tree then appears as a change of its initial
      * value, and not as the addition of all its nodes.
      */
-    public void prepare(Replica.Batch batch) {
+    public void prepare(ReplicaBatch batch) {
         rules.forEach(each -> each.declared.showInitial(batch.replica().container()));
     }
 
     /** Applies a batch to its replica, and passes it to all of these rules. Throws what a rule throws. */
-    public Decision check(Replica.Batch batch, EditAuthor author) {
+    public Decision check(ReplicaBatch batch, EditAuthor author) {
         BatchChanges changes = ChangeRecorder.apply(batch);
         // A client sends the id allocations of a rejected batch again, which no rule may prevent.
         return changes.refusal() == null && !changes.edits ? Decision.ACCEPT
@@ -104,11 +107,11 @@ public final class Rules {
      * @param source has the first summary as clients will read it
      * @return the reason of the first rejection, or null
      */
-    public @Nullable String checkNew(ChannelTypes types, Replica.Source source, EditAuthor author) {
-        Replica replica;
+    public @Nullable String checkNew(ChannelTypes types, ReplicaSource source, EditAuthor author) {
+        ContainerReplica replica;
         try {
-            replica = types.replica(source);
-        } catch (ProtocolException | Replica.TooLarge e) {
+            replica = new ContainerReplica(types, source);
+        } catch (ProtocolException | ReplicaTooLarge e) {
             return "the document cannot be checked: " + e.getMessage();
         }
         Decision decision = check(
@@ -148,7 +151,7 @@ public final class Rules {
 
     /* The rules of an earlier release cannot tell an invalid edit from one that the author's release permits. */
     private Decision refuse(RuleCall.Subject subject, Rejection rejection, List<Typed<?>> objecting) {
-        Replica.Batch batch = subject.batch();
+        ReplicaBatch batch = subject.batch();
         int own = release(rules);
         if (batch != null && batch.release() > own && release(objecting) >= 0) {
             return new Decision.Defer(Reasons.laterRelease(batch.release(), own), UPDATE_RETRY_SECONDS);

@@ -1,7 +1,8 @@
 package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.dds.sequence.internal.Properties;
 import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.Sequence;
@@ -42,9 +43,9 @@ public final class SuggestionDecisions {
     private SuggestionDecisions() {}
 
     /** Starts to watch a batch that has not been applied, or returns null if it decides on no suggestion. */
-    public static @Nullable SuggestionDecisions watch(Replica.Batch batch) {
+    public static @Nullable SuggestionDecisions watch(ReplicaBatch batch) {
         SuggestionDecisions decisions = null;
-        for (Replica.Operation operation : batch.operations()) {
+        for (ReplicaOperation operation : batch.operations()) {
             Sequence string = needsCheck(operation.edit(), batch) ? EditedStrings.of(batch.replica(), operation) : null;
             if (string != null) {
                 decisions = decisions == null ? new SuggestionDecisions() : decisions;
@@ -56,7 +57,7 @@ public final class SuggestionDecisions {
         return decisions;
     }
 
-    private static boolean needsCheck(@Nullable JsonValue operation, Replica.Batch batch) {
+    private static boolean needsCheck(@Nullable JsonValue operation, ReplicaBatch batch) {
         if (!(operation instanceof JsonObject edit)) {
             return false;
         }

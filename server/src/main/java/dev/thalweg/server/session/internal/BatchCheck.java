@@ -1,7 +1,7 @@
 package dev.thalweg.server.session.internal;
 
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
@@ -30,7 +30,7 @@ public interface BatchCheck {
      *                   edit; otherwise null
      */
     record Submission(DocumentKey document, String clientId, Client client, TokenClaims claims,
-            List<SequencedMessage> messages, Replica.@Nullable Batch edit, @Nullable Decision unreadable) {}
+            List<SequencedMessage> messages, @Nullable ReplicaBatch edit, @Nullable Decision unreadable) {}
 
     /** Called before any check is asked, and so before the batch is applied. */
     default void prepare(Submission submission) {}

@@ -1,6 +1,6 @@
 package dev.thalweg.server.session.internal;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
@@ -28,7 +28,7 @@ public interface DocumentTask<T extends @Nullable Object> {
 
         /** Returns the replica, which is loaded if necessary, or null if the service cannot read the document. */
         @Nullable
-        Replica replica() throws StoreException;
+        ContainerReplica replica() throws StoreException;
 
         /** Returns why {@link #replica} has returned null, or null. */
         @Nullable

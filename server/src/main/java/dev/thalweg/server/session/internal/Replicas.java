@@ -1,7 +1,10 @@
 package dev.thalweg.server.session.internal;
 
 import dev.thalweg.container.ChannelTypes;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.ReplicaProblem;
+import dev.thalweg.container.internal.ReplicaSource;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
@@ -32,7 +35,7 @@ public final class Replicas {
     /** The data structures that the service knows. */
     public static final ChannelTypes TYPES = ChannelTypes.of(DataTypes.all().toArray(ChannelType<?>[]::new));
 
-    private record Kept(Replica replica, long bytes) {}
+    private record Kept(ContainerReplica replica, long bytes) {}
 
     private final DocumentStore store;
     private final ResourceLimits limits;
@@ -166,28 +169,28 @@ public final class Replicas {
      * @return null if there is no such document
      * @throws ProtocolException if the service cannot read the document
      */
-    public @Nullable Replica read(DocumentKey document) throws StoreException, ProtocolException {
+    public @Nullable ContainerReplica read(DocumentKey document) throws StoreException, ProtocolException {
         return read(document, new HashMap<>(), LogReader.END);
     }
 
     /**
-     * Does the same for the edits of a document, with a {@link #capacity} and the {@linkplain Replica.Source users of id
+     * Does the same for the edits of a document, with a {@link #capacity} and the {@linkplain ReplicaSource users of id
      * sessions} so far.
      */
-    public @Nullable Replica read(DocumentKey document, long capacity, Map<String, String> sessionUsers)
+    public @Nullable ContainerReplica read(DocumentKey document, long capacity, Map<String, String> sessionUsers)
             throws StoreException, ProtocolException {
-        return loads.<@Nullable Replica, RuntimeException>run(Loads.Purpose.EDITS, document,
+        return loads.<@Nullable ContainerReplica, RuntimeException>run(Loads.Purpose.EDITS, document,
                 load -> read(load, document, capacity, sessionUsers, LogReader.END));
     }
 
     /** Does the same with the latest summary and only the messages up to a sequence number. */
-    public @Nullable Replica read(DocumentKey document, Map<String, String> sessionUsers, int last)
+    public @Nullable ContainerReplica read(DocumentKey document, Map<String, String> sessionUsers, int last)
             throws StoreException, ProtocolException {
-        return loads.<@Nullable Replica, RuntimeException>run(Loads.Purpose.READING, document,
+        return loads.<@Nullable ContainerReplica, RuntimeException>run(Loads.Purpose.READING, document,
                 load -> read(load, document, capacity(document, false), sessionUsers, last));
     }
 
-    private @Nullable Replica read(Loads.Load load, DocumentKey document, long capacity,
+    private @Nullable ContainerReplica read(Loads.Load load, DocumentKey document, long capacity,
             Map<String, String> sessionUsers, int last) throws StoreException, ProtocolException {
         String latest = store.ref(document, document.documentId());
         if (latest == null) {
@@ -197,7 +200,8 @@ public final class Replicas {
             if (!(store.object(document, latest) instanceof GitCommit commit)) {
                 throw new ProtocolException("the summary " + latest + " is missing");
             }
-            Replica replica = load(new Replica.Source(document.documentId(), load.summary(latest, commit), maxBytes,
+            ContainerReplica replica = load(new ReplicaSource(document.documentId(), load.summary(latest, commit),
+                    maxBytes,
                     capacity, sessionUsers, loaded -> {
                         LastPlaces.follow(loaded, summaries.reserved(document));
                         Insertions.follow(loaded);
@@ -206,35 +210,35 @@ public final class Replicas {
             return replica;
         } catch (StagedObjects.ReadFailure e) {
             throw new StoreException("cannot read the summary " + latest + " of " + document, e);
-        } catch (Replica.TooLarge e) {
+        } catch (ReplicaTooLarge e) {
             throw new ProtocolException(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Replica load(Replica.Source source) throws ProtocolException {
+    private static ContainerReplica load(ReplicaSource source) throws ProtocolException {
         try {
-            return TYPES.replica(source);
+            return new ContainerReplica(TYPES, source);
         } catch (RuntimeException e) {
             // It would fail again, and other clients may be able to read the summary.
-            throw new ProtocolException(e instanceof Replica.TooLarge ? String.valueOf(e.getMessage()) : e.toString());
+            throw new ProtocolException(e instanceof ReplicaTooLarge ? String.valueOf(e.getMessage()) : e.toString());
         }
     }
 
     /** Applies the stored messages up to a sequence number to a temporary replica. Blocks. */
-    public void follow(Loads.Load load, DocumentKey document, Replica replica, int last)
+    public void follow(Loads.Load load, DocumentKey document, ContainerReplica replica, int last)
             throws StoreException, ProtocolException {
         follow(load, document, replica, last, capacity(document, false));
     }
 
-    private void follow(Loads.Load load, DocumentKey document, Replica replica, int last, long capacity)
+    private void follow(Loads.Load load, DocumentKey document, ContainerReplica replica, int last, long capacity)
             throws StoreException, ProtocolException {
         LogReader log = new LogReader(store, document, replica.sequenceNumber(), last);
         for (LoggedMessage message = log.next(); message != null; message = log.next()) {
             if (message.sequenceNumber() != replica.sequenceNumber() + 1) {
                 throw new ProtocolException("the log has a gap after " + replica.sequenceNumber());
             }
-            Replica.Problem problem = replica.apply(message.read(), load::holds);
-            if (problem != null && problem.kind() == Replica.Problem.Kind.DUPLICATE) {
+            ReplicaProblem problem = replica.apply(message.read(), load::holds);
+            if (problem != null && problem.kind() == ReplicaProblem.Kind.DUPLICATE) {
                 // It has closed the replica, as it closes every client.
                 throw new ProtocolException(problem.reason());
             }
@@ -243,17 +247,17 @@ public final class Replicas {
         }
     }
 
-    /** Throws {@link Replica.TooLarge} if a replica that is being loaded exceeds its {@link #capacity}. */
-    public static void requireWithin(Replica replica, long capacity) {
+    /** Throws {@link ReplicaTooLarge} if a replica that is being loaded exceeds its {@link #capacity}. */
+    public static void requireWithin(ContainerReplica replica, long capacity) {
         // Without this distance, each further operation could cause a measurement.
         long usable = capacity - capacity / 16;
         if (replica.bytes() > capacity && replica.size().measure() > usable) {
-            throw new Replica.TooLarge(replica.bytes(), usable);
+            throw new ReplicaTooLarge(replica.bytes(), usable);
         }
     }
 
     /** Applies the few messages that were stored since a replica was loaded. Blocks, but waits for no other load. */
-    public void catchUp(DocumentKey document, Replica replica) throws StoreException, ProtocolException {
+    public void catchUp(DocumentKey document, ContainerReplica replica) throws StoreException, ProtocolException {
         LogReader log = new LogReader(store, document, replica.sequenceNumber(), LogReader.END);
         for (LoggedMessage message = log.next(); message != null; message = log.next()) {
             replica.apply(message.read());
@@ -266,7 +270,7 @@ public final class Replicas {
     }
 
     /** Returns the replica of an owner, or null if it has none or it was evicted. */
-    public synchronized @Nullable Replica get(Object owner) {
+    public synchronized @Nullable ContainerReplica get(Object owner) {
         Kept entry = kept.get(owner);
         return entry == null ? null : entry.replica();
     }
@@ -275,7 +279,7 @@ public final class Replicas {
      * Keeps the replica of an owner with its current size, and evicts others while the memory is exceeded. An owner that
      * is using an evicted one can go on, and passes it here again.
      */
-    public synchronized void keep(Object owner, Replica replica) {
+    public synchronized void keep(Object owner, ContainerReplica replica) {
         Kept before = kept.put(owner, new Kept(replica, replica.bytes()));
         bytes += replica.bytes() - (before == null ? 0 : before.bytes());
         if (bytes > memory) {

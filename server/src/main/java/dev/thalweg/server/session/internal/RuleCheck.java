@@ -1,7 +1,8 @@
 package dev.thalweg.server.session.internal;
 
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaSource;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
@@ -60,7 +61,7 @@ public final class RuleCheck implements BatchCheck {
 
     @Override
     public void prepare(Submission submission) {
-        Replica.Batch edit = submission.edit();
+        ReplicaBatch edit = submission.edit();
         if (edit != null) {
             rules.of(submission.document().documentId()).prepare(edit);
         }
@@ -69,7 +70,7 @@ public final class RuleCheck implements BatchCheck {
     @Override
     public Decision check(Submission submission) {
         Rules own = rules.of(submission.document().tenantId(), submission.document().documentId());
-        Replica.Batch edit = submission.edit();
+        ReplicaBatch edit = submission.edit();
         Decision unreadable = submission.unreadable();
         if (own.isEmpty() || edit == null) {
             return own.isEmpty() || unreadable == null ? Decision.ACCEPT : unreadable;
@@ -93,7 +94,7 @@ public final class RuleCheck implements BatchCheck {
         FutureTask<@Nullable String> task = new FutureTask<>(
                 () -> rules.of(document.tenantId(), document.documentId()).checkNew(
                         Replicas.TYPES,
-                        new Replica.Source(document.documentId(), summary, replicas.maxBytes(), new HashMap<>()),
+                        new ReplicaSource(document.documentId(), summary, replicas.maxBytes(), new HashMap<>()),
                         author));
         replicas.threads().execute(() -> {
             try {

@@ -1,7 +1,6 @@
 package dev.thalweg.server.storage.internal;
 
-import dev.thalweg.container.ChannelTypes;
-import dev.thalweg.container.internal.AttachmentScan;
+import dev.thalweg.container.DecodingAttachmentScan;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.storage.GitObject;
@@ -15,7 +14,7 @@ public final class ObjectNames {
     /* Decoding all messages would take much longer. */
     private static final List<String> SIGNS = List.of("blobId", "chunkedOp", "packedContents");
 
-    private final AttachmentScan scan = ChannelTypes.attachmentScan();
+    private final DecodingAttachmentScan scan = new DecodingAttachmentScan();
 
     /** Returns everything in a message that may be the id of an object. */
     public List<String> all(LoggedMessage message) {

@@ -1,8 +1,9 @@
 package dev.thalweg.service.internal.backup;
 
 import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaSummaries;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.ContainerSummaries;
+import dev.thalweg.container.internal.ReplicaProblem;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.internal.Throwables;
@@ -41,7 +42,7 @@ final class Replay {
     private final DocumentKey document;
     private final SummaryNode.Tree tree;
     private final int start;
-    private final Replica replica;
+    private final ContainerReplica replica;
     private final ProtocolTracker quorum;
     private Set<Position> omitted = Set.of();
     private int index;
@@ -73,7 +74,7 @@ final class Replay {
             }
             throw new StoreException("cannot read the summary " + commit + " of " + document, e);
         }
-        replica = Replica.load(Replicas.TYPES, document.documentId(), new StoredSummary(commit, tree));
+        replica = ContainerReplica.load(Replicas.TYPES, document.documentId(), new StoredSummary(commit, tree));
         String damage = replica.damage();
         if (damage != null) {
             throw new ProtocolException(damage);
@@ -113,7 +114,7 @@ final class Replay {
      * @throws ProtocolException if it would lose something
      */
     SummaryNode.Tree summarize() throws ProtocolException {
-        ReplicaSummaries summaries = replica.summaries();
+        ContainerSummaries summaries = replica.summaries();
         String refusal = summaries.unreadable();
         refusal = refusal == null ? summaries.prepare(start) : refusal;
         if (refusal != null) {
@@ -152,7 +153,7 @@ final class Replay {
         Position whole = new Position(message.sequenceNumber(), ALL);
         index = 0;
         stopped = null;
-        Replica.Problem problem = replica.apply(omitted.contains(whole) ? empty(message) : message);
+        ReplicaProblem problem = replica.apply(omitted.contains(whole) ? empty(message) : message);
         quorum.apply(message);
         // Clients ignore most invalid operations, which does no harm.
         Position position = replica.container().disposed() ? whole : stopped;

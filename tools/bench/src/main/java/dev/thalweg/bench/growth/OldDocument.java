@@ -1,6 +1,7 @@
 package dev.thalweg.bench.growth;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.ReplicaProblem;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonCasts;
@@ -117,7 +118,8 @@ final class OldDocument {
         StagedObjects staged = new StagedObjects(recorded, KEY);
         String latest = commit(staged, first, List.of(), 0);
         store.write(List.of(new StoreWrite.Create(KEY, staged.objects(), latest, time(0))));
-        Replica replica = Replica.load(Replicas.TYPES, KEY.documentId(), new StoredSummary(latest, first));
+        ContainerReplica replica = ContainerReplica.load(Replicas.TYPES, KEY.documentId(),
+                new StoredSummary(latest, first));
         for (int session = 0; session < summaries;) {
             staged = new StagedObjects(recorded, KEY);
             List<LoggedMessage> log = new ArrayList<>();
@@ -125,7 +127,7 @@ final class OldDocument {
                 session++;
                 for (MessageType type : SESSION) {
                     log.add(message(type, session));
-                    Replica.Problem problem = replica.apply(log.getLast().read());
+                    ReplicaProblem problem = replica.apply(log.getLast().read());
                     if (problem != null) {
                         throw new IllegalStateException(problem.reason());
                     }

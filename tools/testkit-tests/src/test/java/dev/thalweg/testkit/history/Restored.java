@@ -2,9 +2,9 @@ package dev.thalweg.testkit.history;
 
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DocumentService;
@@ -118,9 +118,9 @@ final class Restored {
         return service.sequenceNumber(ID);
     }
 
-    Replica at(int point) {
+    ContainerReplica at(int point) {
         try {
-            Replica replica = Replica.load(TYPES, ID, first);
+            ContainerReplica replica = ContainerReplica.load(TYPES, ID, first);
             follow(replica, point);
             return replica;
         } catch (ProtocolException e) {
@@ -128,7 +128,7 @@ final class Restored {
         }
     }
 
-    private void follow(Replica replica, int point) {
+    private void follow(ContainerReplica replica, int point) {
         service.log(ID).subList(replica.sequenceNumber(), point).forEach(replica::apply);
     }
 
@@ -148,8 +148,8 @@ final class Restored {
      * @param meanwhile runs when the restore has chosen the state that it edits, before it sends the edit
      */
     Running begin(int point, boolean withLog, Runnable meanwhile, String... parts) {
-        Replica earlier = at(point);
-        Replica follower = at(point);
+        ContainerReplica earlier = at(point);
+        ContainerReplica follower = at(point);
         Lineage lineage = withLog ? Lineage.of(earlier.container(), follower) : Lineage.unknown("of retention");
         Restorer.Log log = sequenceNumber -> {
             follow(follower, sequenceNumber);

@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
@@ -58,7 +58,7 @@ final class Comparison {
     /* Returns the rows that the stored document shows, or null unless it has all parts and the record's schema, and is settled. */
     private @Nullable Row read(DocumentKey document) {
         try {
-            Replica replica = replicas.read(document);
+            ContainerReplica replica = replicas.read(document);
             if (replica == null || replica.unreadable(null) != null || !tree.isComplete(replica.container())
                     || !refresher.isSettled(replica.container())) {
                 return null;

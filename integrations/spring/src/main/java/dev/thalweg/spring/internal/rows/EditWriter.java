@@ -2,7 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
@@ -51,7 +51,7 @@ final class EditWriter {
      * Called before a batch is applied. After a deployment, it lets the rebuild of a tree go first, because rules would
      * reject even the edits of unchanged fields.
      */
-    Decision admit(Submission submission, Replica.Batch batch, boolean isRefresh) {
+    Decision admit(Submission submission, ReplicaBatch batch, boolean isRefresh) {
         if (isRefresh && addsPart(batch)) {
             // That may be the tree.
             return Decision.ACCEPT;
@@ -62,7 +62,7 @@ final class EditWriter {
                 ? AFTER_REFRESH : Decision.ACCEPT;
     }
 
-    Decision write(Submission submission, Replica.Batch batch, boolean isRefresh) {
+    Decision write(Submission submission, ReplicaBatch batch, boolean isRefresh) {
         long began = System.nanoTime();
         List<Change> all = isRefresh ? List.of() : ChangeRecorder.apply(batch).changes();
         // An earlier release restores the marks like any other part.
@@ -135,7 +135,7 @@ final class EditWriter {
     }
 
     /* A refresh adds each missing part in a batch of its own, before it can rebuild the tree. The part is still empty. */
-    private static boolean addsPart(Replica.Batch batch) {
+    private static boolean addsPart(ReplicaBatch batch) {
         return batch.operations().stream().anyMatch(operation -> operation.type().equals("alias"));
     }
 

@@ -1,7 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
@@ -44,7 +44,7 @@ final class LinkRestore implements LinkedParts {
     }
 
     @Override
-    public void follow(Replica follower) {
+    public void follow(ContainerReplica follower) {
         refreshes = new RefreshesSince(follower.container(), table, tree.part);
         follower.observe(refreshes);
     }

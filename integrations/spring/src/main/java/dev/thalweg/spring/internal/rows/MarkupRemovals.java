@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
@@ -60,9 +61,9 @@ record MarkupRemovals(List<Batch> edits) {
     }
 
     /** Returns the sequence numbers of the deletions that a batch takes back in the text at a path. */
-    static Set<Integer> undone(Replica.Batch batch, String path) {
+    static Set<Integer> undone(ReplicaBatch batch, String path) {
         Set<Integer> deletions = new HashSet<>();
-        for (Replica.Operation operation : batch.operations()) {
+        for (ReplicaOperation operation : batch.operations()) {
             JsonObject edit = operation.edit();
             if (edit != null && path.equals(operation.path())) {
                 for (JsonValue member : edit.get("ops") instanceof JsonArray group ? group.values()

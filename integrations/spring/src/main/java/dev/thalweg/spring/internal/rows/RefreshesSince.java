@@ -2,7 +2,8 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.Quorum;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaObserver;
+import dev.thalweg.container.internal.ReplicaOperation;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.server.session.internal.WriteThrough;
@@ -13,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds in the log after a version which texts refreshes have edited, and what migrations have done to widened fields. */
-final class RefreshesSince implements Replica.Observer {
+final class RefreshesSince implements ReplicaObserver {
     private record Cell(String rowId, Table.Column column) {}
 
     /** @param readable whether it has the present type */
@@ -44,7 +45,7 @@ final class RefreshesSince implements Replica.Observer {
     }
 
     @Override
-    public void before(Replica.Operation operation) {
+    public void before(ReplicaOperation operation) {
         Quorum.Member sender = follower.quorum().member(operation.clientId());
         boolean isRefresh = sender == null || WriteThrough.isRefresh(sender.client().scopes());
         if (operation.sequenceNumber() != sequenceNumber) {

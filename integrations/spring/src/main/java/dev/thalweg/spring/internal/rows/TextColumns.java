@@ -1,7 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.ReplicaBatch;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.internal.Reason;
@@ -123,7 +123,7 @@ final class TextColumns {
     }
 
     /** Notes what the exports of the next edit do not always tell: where it has deleted something, and what it undoes. */
-    void editing(Replica.Batch batch, List<Change> changes) {
+    void editing(ReplicaBatch batch, List<Change> changes) {
         Container container = batch.replica().container();
         removals.clear();
         undone.clear();

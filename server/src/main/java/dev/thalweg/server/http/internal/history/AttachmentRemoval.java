@@ -1,6 +1,6 @@
 package dev.thalweg.server.http.internal.history;
 
-import dev.thalweg.container.internal.ReplicaPast;
+import dev.thalweg.container.ContainerPast;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -45,7 +45,7 @@ public record AttachmentRemoval(Erasures erasures, ManagedStore store) {
         documents().requireExisting(key);
         UnusedAttachments unused = new UnusedAttachments(erasures.replicas(), store, key);
         try {
-            ReplicaPast present = unused.present();
+            ContainerPast present = unused.present();
             if (present == null || unused.removable(present, since(seconds)).isEmpty()) {
                 return result(0, 0);
             }
@@ -118,7 +118,7 @@ public record AttachmentRemoval(Erasures erasures, ManagedStore store) {
         double uploadedSince = UnusedObjects.recentSince();
         Version latest = Version.latest(store, key);
         UnusedAttachments unused = new UnusedAttachments(erasures.replicas(), store, key);
-        ReplicaPast present = unused.present();
+        ContainerPast present = unused.present();
         Set<String> ids = present == null ? Set.of() : unused.removable(present, since(seconds(arguments)));
         if (latest == null || present == null || ids.isEmpty()) {
             return result(0, 0);
@@ -139,7 +139,7 @@ public record AttachmentRemoval(Erasures erasures, ManagedStore store) {
     }
 
     /* Makes a summary without some attachments the latest one, and returns its commit. */
-    private String summarize(DocumentKey key, Version latest, ReplicaPast present, Set<String> ids,
+    private String summarize(DocumentKey key, Version latest, ContainerPast present, Set<String> ids,
             StagedObjects staged) throws Refusal, StoreException, ProtocolException {
         if (!(store instanceof LogRewrite.Store rewriting)) {
             throw new Refusal(501, "The store of this service cannot change the history of documents");

@@ -1,7 +1,7 @@
 package dev.thalweg.server.http.internal.history;
 
+import dev.thalweg.container.ContainerPast;
 import dev.thalweg.container.internal.ErasableEntries;
-import dev.thalweg.container.internal.ReplicaPast;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -174,10 +174,10 @@ final class HistoryRewrite {
             throw new Refusal(503, "The document is being restarted", 1);
         }
         Version base = base(point);
-        ReplicaPast past = states.load(base.id(), point, start.lastEdit());
+        ContainerPast past = states.load(base.id(), point, start.lastEdit());
         ErasableEntries entries = past.erasableEntries();
         if (!entries.byPath().isEmpty() && point < head) {
-            ReplicaPast following = states.load(base.id(), point, start.lastEdit());
+            ContainerPast following = states.load(base.id(), point, start.lastEdit());
             entries = following.erasableEntries();
             follow(following, point);
         }
@@ -197,7 +197,7 @@ final class HistoryRewrite {
             Version summary = chain.get(i);
             if (summary.sequenceNumber() > point) {
                 buffer.readAhead(stored, i);
-                ReplicaPast own = states.load(summary.id(), summary.sequenceNumber(), start.lastEdit());
+                ContainerPast own = states.load(summary.id(), summary.sequenceNumber(), start.lastEdit());
                 var unused = own.erase(entries);
                 previous = store(summary.commit(), write(PastStates.summary(own, removed, summary.state()), summary),
                         List.of(previous));
@@ -212,7 +212,7 @@ final class HistoryRewrite {
      *
      * @param complete the sequence number after which the log has all messages
      */
-    private Set<String> newAttachments(ReplicaPast past, int point, int complete)
+    private Set<String> newAttachments(ContainerPast past, int point, int complete)
             throws StoreException, ProtocolException {
         Set<String> uploads = UnusedObjects.recentUploads(store, key);
         Set<String> candidates = past.unreferencedAttachments(uploads);
@@ -248,12 +248,12 @@ final class HistoryRewrite {
         if (start.point() == head) {
             return 0;
         }
-        ReplicaPast past = states.load(base(start.point()).id(), start.point(), start.lastEdit());
+        ContainerPast past = states.load(base(start.point()).id(), start.point(), start.lastEdit());
         follow(past, start.point());
         return past.lastUseOfDeleted();
     }
 
-    private void follow(ReplicaPast past, int point) throws StoreException, ProtocolException {
+    private void follow(ContainerPast past, int point) throws StoreException, ProtocolException {
         LogReader later = new LogReader(store, key, point, head);
         for (LoggedMessage message = later.next(); message != null; message = later.next()) {
             past.follow(message.read());

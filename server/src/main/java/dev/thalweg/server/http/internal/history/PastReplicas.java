@@ -1,6 +1,6 @@
 package dev.thalweg.server.http.internal.history;
 
-import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.history.internal.Replay;
 import dev.thalweg.json.ProtocolException;
@@ -24,14 +24,14 @@ public final class PastReplicas {
      *
      * @throws HistoryException with 400 if the store does not have the point yet, and with 410 if it has been deleted
      */
-    public Replica at(DocumentKey key, int point) throws StoreException, ProtocolException, HistoryException {
+    public ContainerReplica at(DocumentKey key, int point) throws StoreException, ProtocolException, HistoryException {
         DocumentStore store = replicas.store();
         DocumentStore.Header header = store.header(key);
         if (header == null) {
             throw new HistoryException(404, "No such document: " + key.documentId());
         }
         StoredHistory source = new StoredHistory(store, key, header, new SummaryChains(store), 0);
-        return replicas.loads().<Replica, HistoryException>run(Loads.Purpose.HISTORY, key, load -> {
+        return replicas.loads().<ContainerReplica, HistoryException>run(Loads.Purpose.HISTORY, key, load -> {
             source.readFor(load);
             return new Replay<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes()).replicaAt(point);
         });

@@ -1,7 +1,9 @@
 package dev.thalweg.server.http.internal.history;
 
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaPast;
+import dev.thalweg.container.ContainerPast;
+import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.ReplicaSource;
+import dev.thalweg.container.internal.ReplicaTooLarge;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -39,31 +41,31 @@ record PastStates(Replicas replicas, DocumentKey key, DocumentStore store) {
      * @param base a summary at or before the point, or a named version at it
      * @throws ProtocolException if the service cannot read the document, or cannot summarize it at this point
      */
-    ReplicaPast load(String base, int point, int until) throws StoreException, ProtocolException {
+    ContainerPast load(String base, int point, int until) throws StoreException, ProtocolException {
         SummaryStore objects = new SummaryStore(new StagedObjects(store, key));
         try {
-            Replica replica = replicas.loads().run(Loads.Purpose.HISTORY, key, load -> {
-                Replica loaded = Replicas.TYPES.replica(new Replica.Source(key.documentId(),
+            ContainerReplica replica = replicas.loads().run(Loads.Purpose.HISTORY, key, load -> {
+                ContainerReplica loaded = new ContainerReplica(Replicas.TYPES, new ReplicaSource(key.documentId(),
                         new StoredSummary(base,
                                 load.counting(objects.objects()).readWithoutAttachments(objects.commit(base).tree())),
                         replicas.maxBytes(), new HashMap<>()));
                 replicas.follow(load, key, loaded, point);
                 return loaded;
             });
-            ReplicaPast past = replica.past();
+            ContainerPast past = replica.past();
             String refusal = replica.sequenceNumber() == point ? past.forgetEdits(until)
                     : "the log has a gap after " + replica.sequenceNumber();
             if (refusal != null) {
                 throw new ProtocolException(refusal);
             }
             return past;
-        } catch (Replica.TooLarge e) {
+        } catch (ReplicaTooLarge e) {
             throw new ProtocolException(String.valueOf(e.getMessage()));
         }
     }
 
     /** Returns a complete summary that leaves out some structures and attachments. */
-    static SummaryNode.Tree summary(ReplicaPast past, Set<String> removed, ProtocolState protocol) {
+    static SummaryNode.Tree summary(ContainerPast past, Set<String> removed, ProtocolState protocol) {
         Map<String, SummaryNode> entries = new LinkedHashMap<>(past.write(removed).entries());
         entries.put(ProtocolState.FOLDER, protocol.toSummary());
         return new SummaryNode.Tree(entries);
@@ -71,7 +73,7 @@ record PastStates(Replicas replicas, DocumentKey key, DocumentStore store) {
 
     /** Returns the summary of a named version, with handles to its base, or null if the service cannot write one. */
     SummaryNode.@Nullable Tree version(String base, int point) throws StoreException {
-        ReplicaPast past = loadIfReadable(base, point);
+        ContainerPast past = loadIfReadable(base, point);
         if (past == null) {
             return null;
         }
@@ -81,17 +83,17 @@ record PastStates(Replicas replicas, DocumentKey key, DocumentStore store) {
 
     /** Returns the same for a version that is a state already, but null unless it has removed entries of maps. */
     SummaryNode.@Nullable Tree withoutRemovedEntries(String version, int point) throws StoreException {
-        ReplicaPast past = loadIfReadable(version, point);
+        ContainerPast past = loadIfReadable(version, point);
         return past != null && past.erase(past.erasableEntries()) ? version(past, point) : null;
     }
 
-    /** See {@link ReplicaPast#retainedEntries}. The result is empty if the service cannot read the summary. */
+    /** See {@link ContainerPast#retainedEntries}. The result is empty if the service cannot read the summary. */
     Map<String, Integer> retainedEntries(Version summary) throws StoreException {
-        ReplicaPast past = loadIfReadable(summary.id(), summary.sequenceNumber());
+        ContainerPast past = loadIfReadable(summary.id(), summary.sequenceNumber());
         return past == null ? Map.of() : past.retainedEntries();
     }
 
-    private @Nullable ReplicaPast loadIfReadable(String base, int point) throws StoreException {
+    private @Nullable ContainerPast loadIfReadable(String base, int point) throws StoreException {
         try {
             return load(base, point, point);
         } catch (ProtocolException unreadable) {
@@ -99,7 +101,7 @@ record PastStates(Replicas replicas, DocumentKey key, DocumentStore store) {
         }
     }
 
-    private static SummaryNode.Tree version(ReplicaPast past, int point) {
+    private static SummaryNode.Tree version(ContainerPast past, int point) {
         ProtocolState quorum = past.protocol();
         // Tasks and queues name the members by their connections, so these stay, but not their users.
         List<ProtocolState.Member> members = quorum.members().stream()

@@ -1,8 +1,8 @@
 package dev.thalweg.server.http.internal.history;
 
+import dev.thalweg.container.ContainerPast;
+import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.internal.GarbageState;
-import dev.thalweg.container.internal.Replica;
-import dev.thalweg.container.internal.ReplicaPast;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.session.internal.Replicas;
@@ -57,7 +57,7 @@ public record UnusedAttachments(Replicas replicas, ManagedStore store, DocumentK
 
     private long bytesIfReadable() throws StoreException {
         try {
-            ReplicaPast present = present();
+            ContainerPast present = present();
             return present == null ? 0 : bytes(unusedIn(present));
         } catch (ProtocolException unreadable) {
             return 0;
@@ -80,13 +80,13 @@ public record UnusedAttachments(Replicas replicas, ManagedStore store, DocumentK
      * @throws ProtocolException if the service cannot read all of it
      */
     @Nullable
-    ReplicaPast present() throws StoreException, ProtocolException {
+    ContainerPast present() throws StoreException, ProtocolException {
         Version latest = Version.latest(store, key);
-        Replica replica = latest != null && hasHadAttachments(latest) ? replicas.read(key) : null;
+        ContainerReplica replica = latest != null && hasHadAttachments(latest) ? replicas.read(key) : null;
         if (replica == null) {
             return null;
         }
-        ReplicaPast present = replica.past();
+        ContainerPast present = replica.past();
         String refusal = present.forgetEdits(replica.sequenceNumber());
         if (refusal != null) {
             throw new ProtocolException(refusal);
@@ -128,7 +128,7 @@ public record UnusedAttachments(Replicas replicas, ManagedStore store, DocumentK
     }
 
     /* Returns the stored ones that neither the latest state nor a named version uses. */
-    private Set<String> unusedIn(ReplicaPast present) throws StoreException {
+    private Set<String> unusedIn(ContainerPast present) throws StoreException {
         List<String> ids = present.unusedAttachments().stream().filter(GitObject::isId).toList();
         Set<String> stored = new TreeSet<>();
         for (int from = 0; from < ids.size(); from += ObjectBatches.SIZE) {
@@ -150,7 +150,7 @@ public record UnusedAttachments(Replicas replicas, ManagedStore store, DocumentK
      * @param present the result of {@link #present}
      * @param since milliseconds since 1970
      */
-    Set<String> removable(ReplicaPast present, double since) throws StoreException, ProtocolException {
+    Set<String> removable(ContainerPast present, double since) throws StoreException, ProtocolException {
         Set<String> ids = unusedIn(present);
         ids.removeAll(UnusedObjects.recentUploads(store, key));
         if (!ids.isEmpty()) {
@@ -173,7 +173,7 @@ public record UnusedAttachments(Replicas replicas, ManagedStore store, DocumentK
             return Set.of();
         }
         ErasurePoint start = ErasurePoint.find(store, key, base.sequenceNumber(), pointAt(time, base));
-        ReplicaPast past = new PastStates(replicas, key).load(base.id(), start.point(), start.lastEdit());
+        ContainerPast past = new PastStates(replicas, key).load(base.id(), start.point(), start.lastEdit());
         LogReader later = new LogReader(store, key, start.point(), LogReader.END);
         for (LoggedMessage message = later.next(); message != null; message = later.next()) {
             past.keepWhatIsUsedBy(message.read());
