@@ -25,12 +25,12 @@ import dev.thalweg.server.auth.internal.SharedJournal;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.embedded.EmbeddedDocuments;
 import dev.thalweg.server.http.Listener;
-import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.http.internal.connection.ForwardedChannel;
 import dev.thalweg.server.http.internal.history.Erasures;
 import dev.thalweg.server.http.internal.history.History;
 import dev.thalweg.server.http.internal.history.Restores;
 import dev.thalweg.server.http.internal.rest.AuditLog;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.internal.StartFailure;
 import dev.thalweg.server.session.Committer;
@@ -140,10 +140,10 @@ public final class ThalwegServer implements AutoCloseable {
                 ServerMonitor.of(List.of(settings.monitor(), compression, recent)),
                 settings.limits().getInt(Limit.BLOCK_SIZE), replicas);
         documents = settings.documents().apply(owned);
-        StoredDocuments stored = new StoredDocuments(store, committer, clock, recent,
+        DocumentStorage stored = new DocumentStorage(store, committer, clock, recent,
                 settings.limits().getInt(Limit.DELTA_PAGE),
                 RuleCheck.install(settings.rules, replicas, settings.monitor()), replicas.loads());
-        stored.storage().limitAttachments(settings.limits().get(Limit.MAX_ATTACHMENT));
+        stored.limitAttachments(settings.limits().get(Limit.MAX_ATTACHMENT));
         ResourceLimits shared = options.tenants().several() ? settings.limits()
                 : settings.limits().with(Limit.TENANT_SHARE, 100);
         List<SharedJournal> opened = new ArrayList<>();
@@ -169,10 +169,10 @@ public final class ThalwegServer implements AutoCloseable {
             followRevocations();
         }
         embedded = new EmbeddedDocuments(documents, store, stored, listener::loop, requests, settings.limits());
-        Erasures erasures = new Erasures(stored.storage(), replicas, documents, listener::loop);
+        Erasures erasures = new Erasures(stored, replicas, documents, listener::loop);
         owned.rewriteWith(erasures);
         management = new Management(index, documents, authority, listener::loop, this::deleteLocalFirst, clock,
-                new History(index, replicas, stored.storage(), new Restores(this::documentsOf), erasures));
+                new History(index, replicas, stored, new Restores(this::documentsOf), erasures));
         listener.serve(management);
         listener.connections().leadTo((document, isLocalFirst, reason) -> isLocalFirst ? sync.release(document, reason)
                 : documents.close(document, reason));

@@ -14,9 +14,9 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.WriteScopes;
-import dev.thalweg.server.http.RestException;
 import dev.thalweg.server.http.internal.history.History;
 import dev.thalweg.server.http.internal.history.HistoryLimits;
+import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -75,7 +75,7 @@ final class EmbeddedDocumentService implements DocumentService {
     public void deltas(int from, int to, Outcome<List<SequencedMessage>> outcome) {
         documents.request(grant, documentId(), timers, outcome, () -> {
             List<SequencedMessage> messages = new ArrayList<>();
-            for (LoggedMessage message : documents.stored().storage().history(key, scopes(), from, to)) {
+            for (LoggedMessage message : documents.stored().history(key, scopes(), from, to)) {
                 messages.add(message.read());
             }
             return messages;
@@ -136,7 +136,7 @@ final class EmbeddedDocumentService implements DocumentService {
             grant.require(Scopes.SUMMARY_WRITE);
             // Its handles would copy parts of that summary.
             if (parent != null && !limits().permits(key, scopes(), parent)) {
-                throw new RestException(404, "No such object: " + parent);
+                throw new Refusal(404, "No such object: " + parent);
             }
             return documents.stored().upload(key, tree, parent);
         });
@@ -159,12 +159,12 @@ final class EmbeddedDocumentService implements DocumentService {
             if (limits().permits(key, scopes(), id) && objects().objects().get(id) instanceof GitBlob blob) {
                 return blob.body().clone();
             }
-            throw new RestException(404, "No such object: " + id);
+            throw new Refusal(404, "No such object: " + id);
         });
     }
 
     private HistoryLimits limits() {
-        return documents.stored().storage().limits();
+        return documents.stored().limits();
     }
 
     private SummaryStore objects() {

@@ -15,10 +15,9 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.auth.internal.ProgramAccess;
-import dev.thalweg.server.http.RestException;
-import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.http.internal.history.History;
 import dev.thalweg.server.http.internal.rest.AuditLog;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.session.DocumentHost;
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param loops returns a loop of the service. An open document can run on that of a client, so it must not end with it
  * @param threads threads that may block
  */
-public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDocuments stored, Supplier<Loop> loops,
+public record EmbeddedDocuments(DocumentHost host, DocumentStore store, DocumentStorage stored, Supplier<Loop> loops,
         Executor threads, ResourceLimits limits) {
     private static final int DECODING_SECONDS = 5;
 
@@ -65,7 +64,7 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
     /** A request that reads or writes stored documents. */
     @FunctionalInterface
     interface Request<T extends @Nullable Object> {
-        T run() throws RestException, Refusal, ProtocolException, StoreException;
+        T run() throws Refusal, ProtocolException, StoreException;
     }
 
     /** Performs a request on a thread that may block, and reports the result on the client's thread. */
@@ -107,7 +106,7 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
 
     /** Performs a request within the limit of loads. A large one counts until the client has decoded the summary. */
     void load(Grant grant, DocumentKey key, Timers timers, Outcome<@Nullable StoredSummary> outcome, Loading request) {
-        Loads loads = stored.storage().loads();
+        Loads loads = stored.loads();
         Loads.Load load = loads.begin(Loads.Purpose.READING, key);
         Outcome<@Nullable StoredSummary> closing = new Outcome<>() {
             @Override
@@ -147,10 +146,8 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
                 String tenant = grant.access().tenantId();
                 return AuditLog.perform(request, new DocumentKey(tenant, target), grant.access().user(), arguments,
                         () -> management.answer(request, tenant, target, arguments));
-            } catch (Refusal e) {
-                throw new RestException(e.status(), String.valueOf(e.getMessage()));
             } catch (RejectedExecutionException e) {
-                throw new RestException(503, stopped().message());
+                throw new Refusal(503, stopped().message());
             }
         });
     }
@@ -162,8 +159,6 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
                 outcome, () -> {
                     try {
                         return history.answer(request, key, grant.credential(key.documentId()).claims(), arguments);
-                    } catch (Refusal e) {
-                        throw new RestException(e.status(), String.valueOf(e.getMessage()));
                     } catch (RuntimeException e) {
                         // The caller would otherwise wait forever.
                         throw new StoreException(e.toString(), e);
@@ -176,9 +171,6 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         try {
             T value = request.run();
             return () -> outcome.succeeded(value);
-        } catch (RestException e) {
-            failure = new Failure(e.status(), String.valueOf(e.getMessage()), !RetryPolicy.isPermanent(e.status()),
-                    e.retrySeconds() * 1000.0);
         } catch (Refusal e) {
             failure = new Failure(e.status(), String.valueOf(e.getMessage()), !RetryPolicy.isPermanent(e.status()),
                     e.retrySeconds() * 1000.0);

@@ -8,9 +8,8 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.rules.internal.EditAuthor;
-import dev.thalweg.server.http.RestException;
-import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.http.internal.history.History;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
@@ -46,19 +45,19 @@ final class EmbeddedServiceFactory implements ServiceFactory {
             timers.schedule(0, () -> outcome.failed(revoked));
             return;
         }
-        create(documentId, outcome, (key, author) -> documents.stored().storage().createCopy(key, summary,
+        create(documentId, outcome, (key, author) -> documents.stored().createCopy(key, summary,
                 grant.access().scopes(), ProtocolState.initial(), author));
     }
 
     @FunctionalInterface
     private interface Creation {
-        void run(DocumentKey key, EditAuthor author) throws RestException, Refusal, ProtocolException, StoreException;
+        void run(DocumentKey key, EditAuthor author) throws Refusal, ProtocolException, StoreException;
     }
 
     private void create(String documentId, Outcome<String> outcome, Creation creation) {
         documents.transfer(grant, documentId, timers, outcome, () -> {
             grant.require(Scopes.WRITE);
-            String id = StoredDocuments.idFor(documentId);
+            String id = DocumentStorage.idFor(documentId);
             DocumentKey key = new DocumentKey(grant.access().tenantId(), id);
             creation.run(key, new EditAuthor(grant.access().user(), grant.access().scopes()));
             if (grant.revocable() != null) {

@@ -6,7 +6,7 @@ import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.auth.internal.ProgramAccess;
-import dev.thalweg.server.http.RestException;
+import dev.thalweg.server.http.internal.rest.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +37,9 @@ record Grant(DocumentAccess access, @Nullable ProgramAccess revocable) {
     }
 
     /** Throws if the access lacks a scope. */
-    void require(String scope) throws RestException {
+    void require(String scope) throws Refusal {
         if (!Scopes.contain(access.scopes(), scope)) {
-            throw new RestException(403, access.user().toJson() + " lacks the scope " + scope);
+            throw new Refusal(403, access.user().toJson() + " lacks the scope " + scope);
         }
     }
 }

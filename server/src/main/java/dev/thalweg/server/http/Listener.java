@@ -18,6 +18,7 @@ import dev.thalweg.server.http.internal.connection.Origins;
 import dev.thalweg.server.http.internal.quota.Budgets;
 import dev.thalweg.server.http.internal.rest.BodyReader;
 import dev.thalweg.server.http.internal.rest.Deflated;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.Exchange;
 import dev.thalweg.server.http.internal.rest.HealthRoute;
 import dev.thalweg.server.http.internal.rest.Management;
@@ -30,9 +31,7 @@ import dev.thalweg.server.http.internal.socket.SocketContext;
 import dev.thalweg.server.http.internal.socket.SyncSocket;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.DocumentHost;
-import dev.thalweg.server.session.Documents;
 import dev.thalweg.server.session.Loop;
-import dev.thalweg.server.session.RecentMessages;
 import dev.thalweg.server.session.TenantExecutor;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
@@ -94,7 +93,7 @@ public final class Listener {
      * @param endpoints threads for the additional routes of the embedding program
      * @param clock returns milliseconds since 1970
      */
-    public Listener(ServerSettings settings, DocumentStore store, Committer committer, StoredDocuments stored,
+    public Listener(ServerSettings settings, DocumentStore store, Committer committer, DocumentStorage stored,
             DocumentHost documents, SyncService sync, Executor threads, Executor endpoints, FatalErrors fatal,
             LongSupplier clock) {
         options = settings.options();
@@ -107,7 +106,7 @@ public final class Listener {
                 options.tenants().several());
         TokenCheck tokens = new TokenCheck(options.tenants(), clock, settings.monitor()::refused);
         socketContext = new SocketContext(limits, budgets, tokens, documents,
-                stored.storage(), threads, clock, fatal, new AtomicInteger(),
+                stored, threads, clock, fatal, new AtomicInteger(),
                 ConcurrentHashMap.newKeySet(), tokens.connections());
         connections = new Connections(limits, fatal);
         RestAccess access = new RestAccess(tokens);
@@ -115,7 +114,7 @@ public final class Listener {
         int count = limits.getInt(Limit.REQUEST_THREADS);
         sockets = settings.socketEndpoints();
         front = new HttpFront(budgets, new Origins(settings.origins()), access, polling, sockets,
-                new RestRoutes(store, committer, access, stored.storage(), settings.leveeResponses(),
+                new RestRoutes(store, committer, access, stored, settings.leveeResponses(),
                         options.tenants().authority(), BodyReader.maxAttachment(budgets)),
                 new SyncRoutes(this.sync, access, limits.getInt(Limit.ANSWER_TIME)), options.endpoints(),
                 new HttpEndpoints(settings.endpoints()), new StaticPages(options.pages()),
@@ -130,16 +129,6 @@ public final class Listener {
             }
         });
         certificates = settings.tls() == null ? null : new Certificates(loops.vertx(), settings.tls());
-    }
-
-    /** Creates a listener with the default limits; fatal errors are only logged. */
-    public Listener(ServerOptions options, DocumentStore store, Committer committer, Documents documents,
-            SyncService sync, Executor workers, LongSupplier clock) {
-        this(ServerSettings.of(options), store, committer,
-                new StoredDocuments(store, committer, clock, new RecentMessages(0, 0),
-                        ResourceLimits.DEFAULT.getInt(Limit.DELTA_PAGE)),
-                documents, sync, workers, workers,
-                new FatalErrors(error -> {}), clock);
     }
 
     /** Returns one of the loops that handle connections. */

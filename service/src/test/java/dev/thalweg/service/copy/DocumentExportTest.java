@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.embedded.internal.export.ExportReader;
+import dev.thalweg.embedded.internal.export.ExportWriter;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -31,12 +33,12 @@ class DocumentExportTest {
 
     private static String export(ManagedStore store, int sequenceNumber) throws Exception {
         StringWriter output = new StringWriter();
-        DocumentExport.write(store, POLL, sequenceNumber, output);
+        ExportWriter.write(store, POLL, sequenceNumber, output);
         return output.toString();
     }
 
     private static DocumentKey read(ManagedStore store, String file, String id) throws Exception {
-        return DocumentImport.read(store, new BufferedReader(new StringReader(file)),
+        return ExportReader.read(store, new BufferedReader(new StringReader(file)),
                 new DocumentKey("tinylicious", id));
     }
 

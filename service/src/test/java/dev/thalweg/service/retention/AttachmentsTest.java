@@ -14,6 +14,8 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.export.ExportReader;
+import dev.thalweg.embedded.internal.export.ExportWriter;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
@@ -26,8 +28,6 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.CopyingStore;
-import dev.thalweg.service.copy.DocumentExport;
-import dev.thalweg.service.copy.DocumentImport;
 import dev.thalweg.service.copy.internal.DocumentReader;
 import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.storage.GitBlob;
@@ -217,8 +217,8 @@ class AttachmentsTest {
             // It would fail if this client read the attachments itself.
             get(plan.backend.duplicate("copy", "second", MAP, map -> {}));
             StringWriter file = new StringWriter();
-            DocumentExport.write(plan.store, PLAN, -1, file);
-            DocumentImport.read(plan.store, new BufferedReader(new StringReader(file.toString())),
+            ExportWriter.write(plan.store, PLAN, -1, file);
+            ExportReader.read(plan.store, new BufferedReader(new StringReader(file.toString())),
                     new DocumentKey("acme", "imported"));
             get(plan.backend.eraseHistory("plan"));
 

@@ -13,13 +13,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.export.AlreadyImportedException;
+import dev.thalweg.embedded.internal.export.ExportReader;
+import dev.thalweg.embedded.internal.export.ExportWriter;
 import dev.thalweg.jvm.NamedVersion;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.internal.NamedVersions;
-import dev.thalweg.service.copy.DocumentExport;
-import dev.thalweg.service.copy.DocumentImport;
 import dev.thalweg.service.copy.internal.DocumentReader;
 import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.storage.SummaryStore;
@@ -39,12 +39,12 @@ class CopiedVersionsTest {
 
     private static String export(VersionedPlan plan, int last) throws Exception {
         StringWriter file = new StringWriter();
-        DocumentExport.write(plan.store, PLAN, last, file);
+        ExportWriter.write(plan.store, PLAN, last, file);
         return file.toString();
     }
 
     private static void importAs(VersionedPlan plan, String file, String id) throws Exception {
-        DocumentImport.read(plan.store, new BufferedReader(new StringReader(file)), new DocumentKey("acme", id));
+        ExportReader.read(plan.store, new BufferedReader(new StringReader(file)), new DocumentKey("acme", id));
     }
 
     @Test

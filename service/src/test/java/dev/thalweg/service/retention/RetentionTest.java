@@ -14,6 +14,8 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.embedded.internal.export.ExportReader;
+import dev.thalweg.embedded.internal.export.ExportWriter;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
@@ -39,8 +41,6 @@ import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.service.copy.DocumentComparison;
 import dev.thalweg.service.copy.DocumentCopy;
-import dev.thalweg.service.copy.DocumentExport;
-import dev.thalweg.service.copy.DocumentImport;
 import dev.thalweg.service.copy.DocumentValues;
 import dev.thalweg.service.copy.Progress;
 import dev.thalweg.service.postgres.PostgresDatabase;
@@ -162,10 +162,10 @@ class RetentionTest {
             assertThat(ada.versions("poll").get(60, TimeUnit.SECONDS)).hasSize(2);
 
             StringWriter file = new StringWriter();
-            DocumentExport.write(store, POLL, second + 1, file);
-            assertThatThrownBy(() -> DocumentExport.write(store, POLL, first, new StringWriter()))
+            ExportWriter.write(store, POLL, second + 1, file);
+            assertThatThrownBy(() -> ExportWriter.write(store, POLL, first, new StringWriter()))
                     .hasMessageStartingWith("The sequence number must be from " + second + " to ");
-            DocumentImport.read(store, new BufferedReader(new StringReader(file.toString())),
+            ExportReader.read(store, new BufferedReader(new StringReader(file.toString())),
                     new DocumentKey("tinylicious", "earlier"));
             SharedDocument<SharedCounter> earlier = open(ada, "earlier");
             assertThat(earlier.<Long>read(SharedCounter::value)).isBetween(40L, 41L);

@@ -13,9 +13,9 @@ import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.embedded.EmbeddedDocuments;
-import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.http.internal.history.Erasures;
 import dev.thalweg.server.http.internal.history.History;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.DocumentConnection;
@@ -71,13 +71,13 @@ final class Node implements DocumentHost, ServerMonitor {
         RuleCheck.install(rules, replicas, this);
         documents = new Documents(store, committer, SESSIONS, threads::execute, clock::now,
                 ServerMonitor.of(List.of(this, recent)), LIMITS.getInt(Limit.BLOCK_SIZE), replicas);
-        StoredDocuments stored = new StoredDocuments(store, committer, clock::now, recent, 25, null, replicas.loads());
+        DocumentStorage stored = new DocumentStorage(store, committer, clock::now, recent, 25, null, replicas.loads());
         embedded = new EmbeddedDocuments(this, store, stored, () -> loop, threads::execute, LIMITS);
-        Erasures erasures = new Erasures(stored.storage(), replicas, this, () -> loop);
+        Erasures erasures = new Erasures(stored, replicas, this, () -> loop);
         documents.rewriteWith(erasures);
         DocumentIndex index = new DocumentIndex(store, null);
         management = new Management(index, this, null, () -> loop, null, clock::now,
-                new History(index, replicas, stored.storage(), null, erasures));
+                new History(index, replicas, stored, null, erasures));
     }
 
     /** Returns the documents as a request with a token of this role sees them. */

@@ -3,10 +3,10 @@ package dev.thalweg.service.internal.cli;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.embedded.internal.export.AlreadyImportedException;
+import dev.thalweg.embedded.internal.export.ExportReader;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.service.copy.DocumentImport;
 import dev.thalweg.service.settings.internal.UnicodeText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class ImportCommand extends AdminCommand {
         try (InputStream bytes = Files.newInputStream(file);
                 BufferedReader input = UnicodeText.reader(bytes);
                 Storage to = Storage.open(place)) {
-            DocumentKey made = DocumentImport.read(to.documents(), input, document);
+            DocumentKey made = ExportReader.read(to.documents(), input, document);
             System.out.println("Created " + made);
             AuditArguments.record("import",
                     Map.of("store", place.toString(), "tenant", made.tenantId(), "document", made.documentId()));

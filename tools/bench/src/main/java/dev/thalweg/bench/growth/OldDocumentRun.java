@@ -5,6 +5,7 @@ import static dev.thalweg.bench.growth.OldDocument.TYPE;
 import static dev.thalweg.bench.growth.OldDocument.point;
 
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.embedded.internal.export.ExportWriter;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
@@ -22,7 +23,6 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
-import dev.thalweg.service.copy.DocumentExport;
 import dev.thalweg.service.copy.internal.DocumentReader;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresSettings;
@@ -140,7 +140,7 @@ final class OldDocumentRun {
     private void administer(PostgresStore store, ThalwegClient client) throws Exception {
         String version = client.namedVersions(ID).join().getFirst().id();
         time("delete a named version", () -> client.deleteVersion(ID, version).join());
-        time("export", () -> DocumentExport.write(store, KEY, -1, Writer.nullWriter()));
+        time("export", () -> ExportWriter.write(store, KEY, -1, Writer.nullWriter()));
         time("read as a backup does", () -> require(new DocumentReader(store, KEY).verify(), List.of()));
         int day = OldDocument.SUMMARIES_PER_DAY;
         time("retention deletes the oldest day", () -> {

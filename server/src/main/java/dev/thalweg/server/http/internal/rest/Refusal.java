@@ -2,7 +2,6 @@ package dev.thalweg.server.http.internal.rest;
 
 /**
  * Thrown to respond with an error status. It has no stack trace, because the request is invalid and not this program.
- * Programs that use the library receive it as {@code RestException}.
  */
 public final class Refusal extends Exception {
     private static final long serialVersionUID = 1L;
