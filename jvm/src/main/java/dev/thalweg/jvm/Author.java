@@ -10,7 +10,8 @@ import dev.thalweg.json.ProtocolException;
  * @param name empty if the token had none
  */
 public record Author(String id, String name) {
-    static Author read(JsonObject json) throws ProtocolException {
+    /** Reads an author in a response of the service. */
+    public static Author read(JsonObject json) throws ProtocolException {
         return new Author(json.string("id"), json.string("name"));
     }
 }

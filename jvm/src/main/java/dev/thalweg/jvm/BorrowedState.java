@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the data types in it
  */
 final class BorrowedState<T> implements AutoCloseable {
-    private final JvmPlatform platform;
+    private final ClientThread platform;
     private final KeptStates states;
     private final KeptStates.Key key;
     private final UpdatedContainer state;
@@ -23,7 +23,7 @@ final class BorrowedState<T> implements AutoCloseable {
     private boolean closed;
 
     /** Called on the client's thread. */
-    BorrowedState(JvmPlatform platform, KeptStates states, KeptStates.Key key, UpdatedContainer state,
+    BorrowedState(ClientThread platform, KeptStates states, KeptStates.Key key, UpdatedContainer state,
             DocumentType<T> type) {
         this.platform = platform;
         this.states = states;

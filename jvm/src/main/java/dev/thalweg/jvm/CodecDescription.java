@@ -26,7 +26,7 @@ final class CodecDescription {
     private final Map<Class<?>, JsonObject> records = new HashMap<>();
 
     JsonObject of(Codec<?> codec) {
-        return codec instanceof RecordCodecs.Derived<?> derived ? of(derived.shape())
+        return codec instanceof DerivedCodec<?> derived ? of(derived.shape())
                 : kind(BASIC.getOrDefault(codec, "json")).build();
     }
 

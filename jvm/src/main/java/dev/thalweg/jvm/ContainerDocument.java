@@ -37,7 +37,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A service document. */
-sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
+sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocument {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
@@ -61,7 +61,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
     private @Nullable ServiceAudience audience;
 
     /** A caller of {@link #synced}, and the latest batch that its container had then, or -1 to ignore rejections. */
-    private record Waiting(Answer<?> caller, Outcome<@Nullable Void> answer, BatchOrder order, int latest) {
+    private record Waiting(PendingAnswer<?> caller, Outcome<@Nullable Void> answer, BatchOrder order, int latest) {
         /* Another thread may have made the edit after the caller began to wait. */
         boolean isRejected(BatchOrder reporting) {
             return latest >= 0 && caller.awaited() && reporting.rejected() <= (order == reporting ? latest : 0);
@@ -72,7 +72,8 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
      * @param container attached; used through this object only
      * @param stored    keeps the container on the device, or null
      */
-    ContainerDocument(JvmPlatform platform, Container container, @Nullable StoredContainer stored, DocumentType<T> type,
+    ContainerDocument(ClientThread platform, Container container, @Nullable StoredContainer stored,
+            DocumentType<T> type,
             Runnable onEnd) {
         super(platform, container.documentId(), type.in(container), onEnd);
         this.type = type;
@@ -386,16 +387,16 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
     }
 
     @Override
-    void whenSynced(Answer<@Nullable Void> asked) {
+    void whenSynced(PendingAnswer<@Nullable Void> asked) {
         await(asked, ContainerRuntime.of(container).batchOrder().latest());
     }
 
     @Override
-    void whenDecided(Answer<@Nullable Void> asked) {
+    void whenDecided(PendingAnswer<@Nullable Void> asked) {
         await(asked, -1);
     }
 
-    private void await(Answer<@Nullable Void> asked, int latest) {
+    private void await(PendingAnswer<@Nullable Void> asked, int latest) {
         Outcome<@Nullable Void> answer = stored == null ? asked : stored.<@Nullable Void>unlessBlobRefused(asked);
         if (container.dirty() && cannotSend()) {
             answer.failed(readOnlyFailure());
@@ -494,7 +495,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
         }
     }
 
-    private final class Value<V> extends PresenceValue<V> {
+    private final class Value<V> extends AbstractPresence<V> {
         private final String name;
         private final Codec<V> codec;
         private Presence all;

@@ -7,7 +7,8 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.storage.SummaryNode;
 
 /** Opens the documents of one client, and lets another client create new ones. Each works on its own thread. */
-record CopyingService(ServiceFactory source, JvmPlatform sourceThread, ServiceFactory target, JvmPlatform targetThread)
+record CopyingService(ServiceFactory source, ClientThread sourceThread, ServiceFactory target,
+        ClientThread targetThread)
         implements
             ServiceFactory {
     @Override

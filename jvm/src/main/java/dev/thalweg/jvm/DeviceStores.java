@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  * closed or the folder is cleared. Paths are absolute and normalized, and all calls are made on the client's thread.
  */
 final class DeviceStores {
-    private final JvmPlatform platform;
+    private final ClientThread platform;
     private final Map<Path, TextFolder> folders = new HashMap<>();
     private final IdentityHashMap<BlockingJournal, TextFolder> journals = new IdentityHashMap<>();
     /* What waits for a store to be cleared, or null if none is being cleared. */
     private @Nullable List<Runnable> afterClearing;
 
-    DeviceStores(JvmPlatform platform) {
+    DeviceStores(ClientThread platform) {
         this.platform = platform;
     }
 

@@ -37,18 +37,18 @@ final class DocumentManager {
     private static final int ATTEMPTS = 15;
     private static final int RETRY_MILLIS = 1000;
 
-    private final JvmPlatform platform;
+    private final ClientThread platform;
     private final ClientSettings settings;
     /* Those for no document. Projections send several requests a second. */
     private final Tokens tenantTokens;
 
-    DocumentManager(JvmPlatform platform, ClientSettings settings) {
+    DocumentManager(ClientThread platform, ClientSettings settings) {
         this.platform = platform;
         this.settings = settings;
         tenantTokens = tokens(settings.endpoint(), "");
     }
 
-    JvmPlatform platform() {
+    ClientThread platform() {
         return platform;
     }
 

@@ -78,13 +78,14 @@ final class DocumentMigration<T> {
         // Most documents need nothing in a later pass. The service stores nothing for reading them.
         AtomicBoolean edited = new AtomicBoolean();
         try (SharedDocument<Container> stored = opened(documents.openLatest(id, ANY, () -> edited.set(true)))) {
-            complete = stored.<Boolean>read(container -> succeeds(() -> migration.type.in(container)));
+            complete = stored.<Boolean>read(container -> succeeds(() -> migration.type().in(container)));
             if (complete && stored.<Boolean>read(container -> succeeds(() -> apply(container))) && !edited.get()) {
                 return false;
             }
         }
-        try (SharedDocument<Container> document = opened(documents.openAs(id, DocumentType.of(migration.type.schema()),
-                migration.includesLocked ? MigrationClients.OF_LOCKED : MigrationClients.OF_UNLOCKED))) {
+        try (AbstractDocument<Container> document = opened(
+                documents.openAs(id, DocumentType.of(migration.type().schema()),
+                migration.includesLocked() ? MigrationClients.OF_LOCKED : MigrationClients.OF_UNLOCKED))) {
             document.onUnsentEdit(edit -> {});
             document.<Boolean>future(answer -> whenConnected(document.value(), answer)).get();
             return document.<Boolean>future(answer -> edit(document.value(), answer)).get() || !complete;
@@ -116,7 +117,7 @@ final class DocumentMigration<T> {
     }
 
     private void apply(Container container) {
-        migration.function.migrate(documents.settings().tenantId(), id, migration.type.in(container));
+        migration.function().migrate(documents.settings().tenantId(), id, migration.type().in(container));
     }
 
     private static void whenConnected(Container container, Outcome<Boolean> outcome) {
@@ -203,9 +204,9 @@ final class DocumentMigration<T> {
 
     private boolean changes(Container container) {
         // The type gives trees their initial values, which is no change.
-        T parts = migration.type.in(container);
+        T parts = migration.type().in(container);
         List<Object> before = content(container);
-        migration.function.migrate(documents.settings().tenantId(), id, parts);
+        migration.function().migrate(documents.settings().tenantId(), id, parts);
         return !content(container).equals(before);
     }
 

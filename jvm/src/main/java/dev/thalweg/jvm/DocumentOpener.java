@@ -37,20 +37,16 @@ final class DocumentOpener {
 
     private static final int MAX_VERSIONS = 100;
 
-    static {
-        FileDocuments.register(DocumentOpener::openFiles);
-    }
-
-    private final JvmPlatform platform;
+    private final ClientThread platform;
     private final ClientSettings settings;
     private final KeptStates states;
     private final DeviceStores stores;
-    private final List<SharedDocument<?>> documents = new ArrayList<>();
+    private final List<AbstractDocument<?>> documents = new ArrayList<>();
     private boolean closing;
     private final Set<Object> drafts = new HashSet<>();
     private int draftsToWarn = 100;
 
-    DocumentOpener(JvmPlatform platform, ClientSettings settings) {
+    DocumentOpener(ClientThread platform, ClientSettings settings) {
         this.platform = platform;
         this.settings = settings;
         states = new KeptStates(platform.platform().timers());
@@ -109,23 +105,22 @@ final class DocumentOpener {
         Path path = store.toAbsolutePath().normalize();
         return ask(result, outcome -> stores.afterClearing(() -> StoredContainer.open(stores.storeOrSubstitute(path),
                 url, services, type.schema(), online, Outcome.then(outcome, stored -> {
-                    SharedDocument<T> document = kept(
+                    AbstractDocument<T> document = kept(
                             end -> new ContainerDocument<>(platform, stored.container(), stored, type, end));
                     stores.reportDamage(path, document::reportStoreFailure);
                     outcome.succeeded(document);
                 }))));
     }
 
-    private static <T> CompletableFuture<SharedDocument<T>> openFiles(ThalwegClient client, String id,
-            DocumentType<T> type, FileDocuments.Mode mode) {
-        DocumentOpener own = client.documents;
-        DocumentUrl shared = own.settings.locate(id);
+    /** Opens the document that keeps the Word files of another one. */
+    <T> CompletableFuture<SharedDocument<T>> openFiles(String id, DocumentType<T> type, FileDocuments.Mode mode) {
+        DocumentUrl shared = settings.locate(id);
         DocumentUrl url = new DocumentUrl(shared.endpoint(), ReservedIds.FILES + shared.documentId());
         return switch (mode) {
-            case READ -> own.ask(outcome -> own.versionsOf(url).openLatest(type.schema(),
-                    Outcome.then(outcome, container -> outcome.succeeded(own.opened(container, type)))));
-            case EDIT -> own.open(url, type, null, null);
-            case CREATE -> own.open(url, type, created -> {}, null);
+            case READ -> ask(outcome -> versionsOf(url).openLatest(type.schema(),
+                    Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
+            case EDIT -> open(url, type, null, null);
+            case CREATE -> open(url, type, created -> {}, null);
         };
     }
 
@@ -139,7 +134,7 @@ final class DocumentOpener {
         platform.requireOpen();
         return platform.ask(future, outcome -> {
             if (closing) {
-                outcome.failed(JvmPlatform.CLOSED);
+                outcome.failed(ClientThread.CLOSED);
             } else {
                 question.accept(Outcome.<R>then(outcome, result -> handOver(result, outcome)));
             }
@@ -148,9 +143,9 @@ final class DocumentOpener {
 
     /* Closing does not wait for a document that arrives after it has begun, so its edits would be lost. */
     private <R extends @Nullable Object> void handOver(R result, Outcome<R> outcome) {
-        if (closing && result instanceof SharedDocument<?> late) {
+        if (closing && result instanceof AbstractDocument<?> late) {
             late.end(null);
-            outcome.failed(JvmPlatform.CLOSED);
+            outcome.failed(ClientThread.CLOSED);
         } else {
             outcome.succeeded(result);
         }
@@ -189,7 +184,7 @@ final class DocumentOpener {
     }
 
     /** Opens a document that exists as a client of a type, which joins at once and writes no summaries. */
-    <T> CompletableFuture<SharedDocument<T>> openAs(String id, DocumentType<T> type, String clientType) {
+    <T> CompletableFuture<AbstractDocument<T>> openAs(String id, DocumentType<T> type, String clientType) {
         Client own = settings.client();
         ContainerServices usual = services(settings.endpoint());
         ContainerServices services = new ContainerServices(usual.service(), usual.timers(), usual.ids(), usual.types(),
@@ -218,7 +213,8 @@ final class DocumentOpener {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> {
             Outcome<OpenDraft> opened = Outcome.then(outcome,
-                    copy -> outcome.succeeded(kept(end -> new Draft<>(platform, copy, type, counted(idOrUrl, end)))));
+                    copy -> outcome.succeeded(kept(
+                    end -> new DraftDocument<>(platform, copy, type, counted(idOrUrl, end)))));
             if (sequenceNumber == null) {
                 versions.draft(type.schema(), opened);
             } else {
@@ -331,7 +327,7 @@ final class DocumentOpener {
         return settings.services(platform.strict(), at);
     }
 
-    private <T> SharedDocument<T> opened(Container container, DocumentType<T> type) {
+    private <T> AbstractDocument<T> opened(Container container, DocumentType<T> type) {
         return kept(end -> new ContainerDocument<>(platform, container, null, type, end));
     }
 
@@ -340,7 +336,7 @@ final class DocumentOpener {
     }
 
     /** Creates a document that is closed with the client. */
-    <D extends SharedDocument<?>> D kept(Maker<D> maker) {
+    <D extends AbstractDocument<?>> D kept(Maker<D> maker) {
         List<D> made = new ArrayList<>(1);
         made.add(maker.make(() -> documents.removeAll(made)));
         documents.addAll(made);
@@ -363,11 +359,11 @@ final class DocumentOpener {
     }
 
     /** Starts to close all documents; returns them. Called on the client's thread. */
-    List<SharedDocument<?>> startClosing() {
+    List<AbstractDocument<?>> startClosing() {
         closing = true;
         states.close();
-        List<SharedDocument<?>> open = List.copyOf(documents);
-        open.forEach(SharedDocument::startClosing);
+        List<AbstractDocument<?>> open = List.copyOf(documents);
+        open.forEach(AbstractDocument::startClosing);
         return open;
     }
 }

@@ -18,7 +18,8 @@ public final class DocumentPage {
         this.next = next;
     }
 
-    static DocumentPage read(JsonObject json) throws ProtocolException {
+    /** Reads the response of the service. */
+    public static DocumentPage read(JsonObject json) throws ProtocolException {
         List<Entry> documents = new ArrayList<>();
         for (JsonValue value : json.array("documents").values()) {
             JsonObject entry = JsonCasts.object(value, "document");

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param sequenceNumber the number of the last edit in it, or null if the service does not say
  */
 public record DocumentVersion(String id, @Nullable Instant time, @Nullable Integer sequenceNumber) {
-    static DocumentVersion of(SummaryVersion version) {
+    /** Converts a version of the driver. */
+    public static DocumentVersion of(SummaryVersion version) {
         Double millis = version.timeMillis();
         return new DocumentVersion(version.id(), millis == null ? null : Instant.ofEpochMilli(millis.longValue()),
                 version.sequenceNumber());

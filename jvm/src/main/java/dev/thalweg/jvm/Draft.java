@@ -1,13 +1,6 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.container.OpenDraft;
-import dev.thalweg.platform.Failure;
-import dev.thalweg.platform.Outcome;
-import dev.thalweg.schema.DocumentType;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A private copy of a service document. It receives no edits of others, and sends its own only when it is merged. They then
@@ -28,16 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the data types in it
  */
-public final class Draft<T> extends ContainerDocument<T> {
-    private final OpenDraft copy;
-    /* Lets the calls of close() continue that wait for the end of a merge. */
-    private final List<Runnable> closing = new ArrayList<>();
-
-    Draft(JvmPlatform platform, OpenDraft copy, DocumentType<T> type, Runnable onEnd) {
-        super(platform, copy.container(), null, type, onEnd);
-        this.copy = copy;
-    }
-
+public interface Draft<T> extends SharedDocument<T> {
     /**
      * Sends all edits as one batch, which the service stores completely or not at all. This waits while there is no
      * connection, and while the service {@linkplain #onDeferredEdit defers} the batch. Meanwhile the draft is read-only.
@@ -50,9 +34,7 @@ public final class Draft<T> extends ContainerDocument<T> {
      *         longer has the history since the draft's point, and with 413 if the batch is too large. After the code 0, for
      *         example if the draft was closed meanwhile, the edits may have been stored
      */
-    public CompletableFuture<Integer> merge() {
-        return merge(false);
-    }
+    CompletableFuture<Integer> merge();
 
     /**
      * Like {@link #merge}, but only if the document has no edit after the point at which the draft was opened. The service
@@ -61,53 +43,5 @@ public final class Draft<T> extends ContainerDocument<T> {
      * @return also fails with the code 409 if there is such an edit, and with 501 if the service cannot decide that. The
      *         draft can still be merged with {@link #merge} then
      */
-    public CompletableFuture<Integer> mergeIfUnchanged() {
-        return merge(true);
-    }
-
-    private CompletableFuture<Integer> merge(boolean ifUnchanged) {
-        return future(answer -> copy.merge(ifUnchanged, new Outcome<>() {
-            @Override
-            public void succeeded(Integer sequenceNumber) {
-                keepReadable(Failure.permanent(0, "the draft was merged"));
-                answer.succeeded(sequenceNumber);
-                releaseClosing();
-                end(null);
-            }
-
-            @Override
-            public void failed(Failure failure) {
-                if (!ended() && (copy.merging() || copy.container().disposed())) {
-                    keepReadable(failure);
-                }
-                answer.failed(failure);
-                releaseClosing();
-            }
-        }));
-    }
-
-    private void releaseClosing() {
-        while (!closing.isEmpty()) {
-            closing.remove(0).run();
-        }
-    }
-
-    @Override
-    void whenDecided(Answer<@Nullable Void> answer) {
-        if (copy.merging()) {
-            closing.add(() -> answer.succeeded(null));
-        } else {
-            answer.succeeded(null);
-        }
-    }
-
-    @Override
-    boolean isDraft() {
-        return true;
-    }
-
-    @Override
-    boolean rejectsEdits() {
-        return copy.merging() || super.rejectsEdits();
-    }
+    CompletableFuture<Integer> mergeIfUnchanged();
 }

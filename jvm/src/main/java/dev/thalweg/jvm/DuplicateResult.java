@@ -14,7 +14,8 @@ public final class DuplicateResult {
         this.retained = List.copyOf(retained);
     }
 
-    static DuplicateResult read(JsonObject json) throws ProtocolException {
+    /** Reads the response of the service. */
+    public static DuplicateResult read(JsonObject json) throws ProtocolException {
         return new DuplicateResult(json.string("id"), json.array("retained").strings());
     }
 

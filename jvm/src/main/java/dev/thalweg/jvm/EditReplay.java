@@ -75,7 +75,7 @@ final class EditReplay {
         boolean visit(SequencedMessage message) throws ProtocolException;
     }
 
-    private final JvmPlatform platform;
+    private final ClientThread platform;
     private final ClientSettings settings;
     private final KeptStates states;
     private final KeptStates.Key key;
@@ -83,7 +83,7 @@ final class EditReplay {
     private final Instant since;
     private final DocumentService service;
 
-    EditReplay(JvmPlatform platform, ClientSettings settings, KeptStates states, String projection,
+    EditReplay(ClientThread platform, ClientSettings settings, KeptStates states, String projection,
             EditFollower follower, String documentId, Instant firstStart) {
         this.platform = platform;
         this.settings = settings;

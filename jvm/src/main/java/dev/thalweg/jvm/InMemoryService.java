@@ -39,7 +39,7 @@ public final class InMemoryService implements AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(InMemoryService.class);
 
     private final EventLoop loop = new EventLoop("thalweg-in-memory");
-    private final JvmPlatform machine = new JvmPlatform(loop);
+    private final ClientThread machine = new ClientThread(loop);
     private final TokenIssuer tokens;
     /* The remaining fields are used on the thread only. */
     private final LoopbackService documents;
@@ -97,7 +97,7 @@ public final class InMemoryService implements AutoCloseable {
         var provider = tokens.provider(user, scopes);
         boolean writes = Scopes.contain(scopes, Scopes.WRITE);
         return run(() -> {
-            JvmPlatform platform = new JvmPlatform(loop.share());
+            ClientThread platform = new ClientThread(loop.share());
             InMemoryLink link = new InMemoryLink(platform.platform(), loop::execute, documents.link(user, scopes),
                     localFirst, provider, user);
             ThalwegClient client = new ThalwegClient(platform, ClientSettings.of(link, ThalwegClient.allTypes(),
@@ -184,7 +184,7 @@ public final class InMemoryService implements AutoCloseable {
         machine.close();
     }
 
-    private <R extends @Nullable Object> R run(JvmPlatform.Task<R> task) {
+    private <R extends @Nullable Object> R run(ClientThread.Task<R> task) {
         if (loop.ended()) {
             throw closed();
         }

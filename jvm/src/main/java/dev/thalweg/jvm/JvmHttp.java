@@ -73,7 +73,7 @@ final class JvmHttp implements BinaryHttp {
     private <T> void exchange(Request request, byte @Nullable [] bytes, HttpResponse.BodyHandler<T> handler,
             Outcome<HttpResponse<T>> outcome) {
         if (closed) {
-            outcome.failed(JvmPlatform.CLOSED);
+            outcome.failed(ClientThread.CLOSED);
             return;
         }
         BodyPublisher body = bytes != null ? BodyPublishers.ofByteArray(bytes)
@@ -97,7 +97,7 @@ final class JvmHttp implements BinaryHttp {
             if (response != null) {
                 outcome.succeeded(response);
             } else if (closed) {
-                outcome.failed(JvmPlatform.CLOSED);
+                outcome.failed(ClientThread.CLOSED);
             } else {
                 outcome.failed(Failure.temporary(0, request.method() + " " + request.url() + " got no response: "
                         + (timeout.expired() ? timeout.limit() : describe(error))));

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens local-first texts, tables and lists for {@link ThalwegClient}. */
 final class LocalFirstOpener {
-    private final JvmPlatform platform;
+    private final ClientThread platform;
     private final DocumentOpener documents;
     private final ClientSettings settings;
     private final DeviceStores stores;
 
     /** @param documents closes them with the client, and has the stores that they share with service documents */
-    LocalFirstOpener(JvmPlatform platform, DocumentOpener documents) {
+    LocalFirstOpener(ClientThread platform, DocumentOpener documents) {
         this.platform = platform;
         this.documents = documents;
         settings = documents.settings();

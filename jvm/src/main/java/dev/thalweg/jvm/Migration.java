@@ -28,11 +28,11 @@ import java.util.function.Predicate;
  */
 public final class Migration<T> {
     private final String name;
-    final DocumentType<T> type;
-    final Predicate<String> documents;
-    final TenantFunction<? super T> function;
-    final boolean includesLocked;
-    final Consumer<? super MigrationProgress> listener;
+    private final DocumentType<T> type;
+    private final Predicate<String> documents;
+    private final TenantFunction<? super T> function;
+    private final boolean includesLocked;
+    private final Consumer<? super MigrationProgress> listener;
 
     /**
      * Migrates one document of a tenant.
@@ -92,5 +92,30 @@ public final class Migration<T> {
     /** Returns the name under which the progress is stored. */
     public String name() {
         return name;
+    }
+
+    /** Returns the type with which it opens documents. */
+    public DocumentType<T> type() {
+        return type;
+    }
+
+    /** Returns the test that selects documents by their ids. */
+    public Predicate<String> documents() {
+        return documents;
+    }
+
+    /** Returns the function that migrates a document. */
+    public TenantFunction<? super T> function() {
+        return function;
+    }
+
+    /** Returns whether it also migrates locked documents. */
+    public boolean includesLocked() {
+        return includesLocked;
+    }
+
+    /** Returns the listener for its progress. */
+    public Consumer<? super MigrationProgress> listener() {
+        return listener;
     }
 }

@@ -12,7 +12,8 @@ public final class MigrationProgress {
     private final long remaining;
     private final SortedMap<String, String> failed;
 
-    MigrationProgress(long changed, long unchanged, long remaining, Map<String, String> failed) {
+    /** Creates a progress, for example in a test of a listener. */
+    public MigrationProgress(long changed, long unchanged, long remaining, Map<String, String> failed) {
         this.changed = changed;
         this.unchanged = unchanged;
         this.remaining = remaining;

@@ -80,7 +80,7 @@ final class MigrationRun {
                 do {
                     done = left.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
                     var unused = poll("", false);
-                    migration.listener.accept(progress(Math.max(0, total - visited.sum())));
+                    migration.listener().accept(progress(Math.max(0, total - visited.sum())));
                 } while (!done);
                 String after = page.next();
                 if (after == null) {
@@ -116,7 +116,7 @@ final class MigrationRun {
             if (result.isDone()) {
                 return;
             }
-            if (ReservedIds.selects(migration.documents, entry.id())) {
+            if (ReservedIds.selects(migration.documents(), entry.id())) {
                 (new DocumentMigration<>(migration, entry.id(), documents).run() ? changed : unchanged).increment();
             }
             handled.add(entry);

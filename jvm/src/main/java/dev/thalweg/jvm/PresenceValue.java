@@ -1,10 +1,8 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.dds.Listeners;
 import dev.thalweg.platform.Subscription;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A value that each client of a document has for itself and shows to the others as long as it is connected. It is not part of
@@ -12,16 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the type of the value
  */
-public abstract class PresenceValue<V> {
-    private final Shared<?> document;
-    private final Listeners<List<Other<V>>> listeners = new Listeners<>();
-    private boolean subscribed;
-    private boolean notifying;
-
-    PresenceValue(Shared<?> document) {
-        this.document = document;
-    }
-
+public interface PresenceValue<V> {
     /**
      * The value of another client.
      *
@@ -30,59 +19,21 @@ public abstract class PresenceValue<V> {
      * @param value the latest
      * @param <V>   the type of the value
      */
-    public record Other<V>(String id, String name, V value) {}
+    record Other<V>(String id, String name, V value) {}
 
     /**
      * Sets this client's value.
      *
      * @throws IllegalArgumentException if its codec cannot encode it, or it is longer than 16,384 characters of JSON
      */
-    public final void set(V value) {
-        document.<@Nullable Void>run(() -> {
-            write(value);
-            return null;
-        });
-    }
+    void set(V value);
 
     /** Removes this client's value. */
-    public final void clear() {
-        document.<@Nullable Void>run(() -> {
-            erase();
-            return null;
-        });
-    }
+    void clear();
 
     /** Returns the values of all other clients that are connected and have one. */
-    public final List<Other<V>> others() {
-        return document.run(this::remote);
-    }
+    List<Other<V>> others();
 
     /** Notifies a listener of the values of all other clients whenever one of them changes. */
-    public final Subscription subscribe(Consumer<? super List<Other<V>>> listener) {
-        Subscription subscription = document.run(() -> {
-            subscribed = true;
-            return listeners.add(listener::accept);
-        });
-        return () -> document.platform().execute(subscription::cancel);
-    }
-
-    abstract void write(V value);
-
-    abstract void erase();
-
-    abstract List<Other<V>> remote();
-
-    /** Notifies listeners at the end of this turn. */
-    final void changed() {
-        // A program that only polls need not decode all values after each change.
-        if (subscribed && !notifying) {
-            notifying = true;
-            document.platform().platform().timers().schedule(0, () -> {
-                notifying = false;
-                if (!document.ended()) {
-                    listeners.tell(remote());
-                }
-            });
-        }
-    }
+    Subscription subscribe(Consumer<? super List<Other<V>>> listener);
 }

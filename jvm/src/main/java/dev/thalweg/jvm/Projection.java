@@ -81,7 +81,7 @@ public final class Projection<T> {
      *
      * @param <T> the data types in it
      */
-    public sealed interface State<T> permits ProjectedState {
+    public interface State<T> {
         /** Returns the id of the document's tenant. Documents of different tenants can have the same id. */
         String tenantId();
 

@@ -4,7 +4,6 @@ import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.tree.internal.Leaf;
 import dev.thalweg.jvm.tree.internal.RecordClass;
 import dev.thalweg.jvm.tree.internal.RecordField;
@@ -63,26 +62,7 @@ public final class RecordCodecs {
      *                                  to {@code dev.thalweg.jvm}
      */
     public static <T> Codec<T> of(Class<T> type) {
-        return new Derived<>(type, new RecordCodecs().ofClass(type, "a value"));
-    }
-
-    /** The codec of a class. */
-    record Derived<T>(Class<T> type, ValueShape shape) implements Codec<T> {
-        @Override
-        public JsonValue encode(T value) {
-            return shape.encode(value, type.getSimpleName(), 0);
-        }
-
-        @Override
-        public JsonValue encodeUpdate(JsonValue stored, T before, T after) {
-            return ValueUpdate.merge(shape, stored, before, encode(after), after);
-        }
-
-        @Override
-        @SuppressWarnings({"unchecked", "NullAway"}) // The shape of a class returns its instances.
-        public T decode(JsonValue json, String what) throws ProtocolException {
-            return (T) shape.decode(json, what);
-        }
+        return new DerivedCodec<>(type, new RecordCodecs().ofClass(type, "a value"));
     }
 
     private ValueShape ofClass(Class<?> type, String where) {

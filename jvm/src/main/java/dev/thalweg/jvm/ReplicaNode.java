@@ -68,7 +68,7 @@ public final class ReplicaNode implements AutoCloseable {
     private static final double HINT_MILLIS = 5_000;
     private static final int STREAMS_PER_PAGE = 1000;
 
-    private final JvmPlatform platform;
+    private final ClientThread platform;
     private final Platform strict;
     private final String self;
     private final Membership membership;
@@ -87,10 +87,10 @@ public final class ReplicaNode implements AutoCloseable {
 
     /** Opens something that uses files or sockets, on the node's thread. */
     private interface Opener<T> {
-        T open(JvmPlatform platform) throws IOException;
+        T open(ClientThread platform) throws IOException;
     }
 
-    private ReplicaNode(JvmPlatform platform, Messenger messenger, Membership membership, BlockingJournal journal,
+    private ReplicaNode(ClientThread platform, Messenger messenger, Membership membership, BlockingJournal journal,
             Runnable disconnecting) {
         this.platform = platform;
         this.membership = membership;
@@ -214,7 +214,7 @@ public final class ReplicaNode implements AutoCloseable {
     }
 
     private static CompletableFuture<ReplicaNode> start(Opener<ReplicaNode> opener) {
-        JvmPlatform platform = new JvmPlatform();
+        ClientThread platform = new ClientThread();
         return platform.<ReplicaNode>ask(outcome -> {
             try {
                 outcome.succeeded(opener.open(platform));
@@ -237,7 +237,7 @@ public final class ReplicaNode implements AutoCloseable {
         }
     }
 
-    private static TcpMessenger listen(JvmPlatform platform, String self, Map<String, InetSocketAddress> addresses,
+    private static TcpMessenger listen(ClientThread platform, String self, Map<String, InetSocketAddress> addresses,
             TcpMessenger.Secret secret) throws IOException {
         InetSocketAddress own = Objects.requireNonNull(addresses.get(self));
         String host = own.getHostString();
@@ -511,7 +511,7 @@ public final class ReplicaNode implements AutoCloseable {
     }
 
     /** The store, a kind or an entity. */
-    private final class Part<T> extends Shared<T> {
+    private final class Part<T> extends AbstractShared<T> {
         private final Consumer<Outcome<@Nullable Void>> flushing;
         private final Runnable closer;
 

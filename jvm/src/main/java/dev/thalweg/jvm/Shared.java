@@ -1,15 +1,9 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.Listeners;
-import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,87 +18,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the value
  */
-public abstract class Shared<T> implements AutoCloseable {
-    private final JvmPlatform platform;
-    private final String name;
-    private T value;
-    private final Runnable onEnd;
-    private final Listeners<T> listeners = new Listeners<>();
-    private final Set<Answer<?>> pending = new LinkedHashSet<>();
-    private final CompletableFuture<@Nullable Void> closed;
-    private boolean notifying;
-    private boolean closing;
-    private boolean silent;
-    private volatile boolean ended;
-    /* The failure that has closed a value that remains readable. */
-    private volatile @Nullable Failure readableAfter;
-    /* Why edits were lost at the end, until close() or a listener has told the application. */
-    private final AtomicReference<@Nullable Failure> untold = new AtomicReference<>();
-    /**
-     * @param name  for error messages, such as {@code document plan}
-     * @param onEnd runs on the client's thread after it has been closed
-     */
-    Shared(JvmPlatform platform, String name, T value, Runnable onEnd) {
-        this.platform = platform;
-        this.name = name;
-        this.value = value;
-        this.onEnd = onEnd;
-        closed = platform.future();
-    }
-
+public interface Shared<T> extends AutoCloseable {
     /**
      * The result of a callback method as a future; pass it wherever an {@link Outcome} or a {@link Listener} is expected.
      *
      * @param <R> the type of the result
      */
-    public static final class Answer<R extends @Nullable Object> implements Outcome<R>, Listener<R> {
-        private final Shared<?> owner;
-        private final CompletableFuture<R> future;
-        private boolean asked;
-        /** Is run if the caller receives a failure. */
-        Runnable onFailure = () -> {};
-        private Answer(Shared<?> owner, CompletableFuture<R> future) {
-            this.owner = owner;
-            this.future = future;
-        }
-
-        @Override
-        public void succeeded(R result) {
-            owner.pending.remove(this);
-            future.complete(result);
-        }
-
-        @Override
-        public void failed(Failure failure) {
-            if (awaited()) {
-                onFailure.run();
-            }
-            fail(new ServiceException(failure));
-        }
-
-        @Override
-        public void on(R result) {
-            succeeded(result);
-        }
-
-        /** Returns whether the caller has neither cancelled the future nor let it time out. */
-        boolean awaited() {
-            return !future.isDone();
-        }
-
-        private void fail(Throwable reason) {
-            owner.pending.remove(this);
-            future.completeExceptionally(reason);
-        }
-    }
+    interface Answer<R extends @Nullable Object> extends Outcome<R>, Listener<R> {}
 
     /**
      * Returns what a function returns for the value. A local-first document, or a document without access, stays readable
      * after a failure has closed it.
      */
-    public final <R extends @Nullable Object> R read(Function<? super T, ? extends R> function) {
-        return inspect(() -> function.apply(value));
-    }
+    <R extends @Nullable Object> R read(Function<? super T, ? extends R> function);
 
     /**
      * Edits the value. The edits are applied locally when this returns.
@@ -112,12 +38,7 @@ public abstract class Shared<T> implements AutoCloseable {
      * @param edits if it throws, so does this method. A document then has none of its edits, while a replicated store
      *              keeps those that were made before
      */
-    public final void edit(Consumer<? super T> edits) {
-        this.<@Nullable Void>run(() -> {
-            apply(edits);
-            return null;
-        });
-    }
+    void edit(Consumer<? super T> edits);
 
     /**
      * Calls a method that reports its result to a callback.
@@ -126,30 +47,20 @@ public abstract class Shared<T> implements AutoCloseable {
      * @return the result; fails with a {@link ServiceException} if there is none, also when this is closed or
      *         becomes read-only before
      */
-    public final <R extends @Nullable Object> CompletableFuture<R> ask(
-            BiConsumer<? super T, ? super Answer<R>> question) {
-        return this.<R>future(answer -> {
-            answer.asked = true;
-            question.accept(value, answer);
-        });
-    }
+    <R extends @Nullable Object> CompletableFuture<R> ask(
+            BiConsumer<? super T, ? super Answer<R>> question);
 
     /**
      * Notifies a listener after changes, local and remote: once for all that were made in one turn of the client's
      * thread. This includes the data structures of a document that are reached through handles.
      */
-    public final Subscription subscribe(Consumer<? super T> listener) {
-        Subscription subscription = run(() -> listeners.add(listener::accept));
-        return () -> platform.execute(subscription::cancel);
-    }
+    Subscription subscribe(Consumer<? super T> listener);
 
     /**
      * Returns a future that completes after {@link #close}, and fails with a {@link ServiceException} when this was closed for
      * another reason, such as a token that is not valid any more, or if closing has lost edits.
      */
-    public final CompletableFuture<@Nullable Void> closed() {
-        return closed.copy();
-    }
+    CompletableFuture<@Nullable Void> closed();
 
     /**
      * Sends the edits that are pending, for at most 5 seconds and not while disconnected, and closes this. Results that are still
@@ -161,186 +72,5 @@ public abstract class Shared<T> implements AutoCloseable {
      *                          client's own thread, {@link #closed} fails instead
      */
     @Override
-    public final void close() {
-        platform.execute(() -> startClosing(true));
-        if (!platform.inside()) {
-            awaitClosed();
-            Failure loss = untold.getAndSet(null);
-            if (loss != null) {
-                throw new ServiceException(loss);
-            }
-        }
-    }
-
-    /** Waits for the end, which must not happen on the client's thread. */
-    final void awaitClosed() {
-        closed.exceptionally(failure -> null).join();
-    }
-
-    /** Notes that the application knows which edits were lost at the end. */
-    final void lossTold() {
-        untold.set(null);
-    }
-
-    /** Makes edits. */
-    void apply(Consumer<? super T> edits) {
-        edits.accept(value);
-    }
-
-    /** Calls {@code done} when pending edits have been sent, or after a few seconds. */
-    abstract void flush(Runnable done);
-
-    /** Releases what this uses. */
-    abstract void release();
-
-    final String name() {
-        return name;
-    }
-
-    final T value() {
-        return value;
-    }
-
-    /** Replaces the value. Called on the client's thread. */
-    final void replace(T next) {
-        value = next;
-    }
-
-    final JvmPlatform platform() {
-        return platform;
-    }
-
-    final boolean closedOnRequest() {
-        return closing;
-    }
-
-    final boolean ended() {
-        return ended;
-    }
-
-    /** Runs a task on the client's thread and returns its result. */
-    final <R extends @Nullable Object> R run(JvmPlatform.Task<R> task) {
-        requireOpen();
-        return platform.runAndWait(() -> {
-            requireOpen();
-            return task.run();
-        });
-    }
-
-    /** Like {@link #run}, but also after {@link #keepReadable}. */
-    final <R extends @Nullable Object> R inspect(JvmPlatform.Task<R> task) {
-        requireReadable();
-        return platform.runAndWait(() -> {
-            requireReadable();
-            return task.run();
-        });
-    }
-
-    /** Permits reading the value after a failure has ended this. */
-    final void keepReadable(Failure reason) {
-        readableAfter = reason;
-    }
-
-    private void requireReadable() {
-        if (readableAfter == null) {
-            requireOpen();
-        }
-    }
-
-    /** Returns why edits are lost without the application's knowledge if this ends now, or null. Called once. */
-    @Nullable
-    Failure loss() {
-        return null;
-    }
-
-    /** Starts a task on the client's thread and returns what it reports. */
-    final <R extends @Nullable Object> CompletableFuture<R> future(Consumer<Answer<R>> task) {
-        requireOpen();
-        CompletableFuture<R> future = platform.future();
-        Answer<R> answer = new Answer<>(this, future);
-        platform.execute(future, () -> {
-            if (ended) {
-                answer.fail(new ServiceException(wasClosed()));
-                return;
-            }
-            pending.add(answer);
-            try {
-                task.accept(answer);
-            } catch (Throwable e) {
-                answer.fail(e);
-            }
-        });
-        return future;
-    }
-
-    /** Fails the pending results of {@link #ask}. */
-    final void failQuestions(Failure failure) {
-        for (Answer<?> answer : List.copyOf(pending)) {
-            if (answer.asked) {
-                answer.failed(failure);
-            }
-        }
-    }
-
-    /** Notifies listeners at the end of this turn. */
-    final void changed() {
-        if (!notifying) {
-            notifying = true;
-            platform.platform().timers().schedule(0, () -> {
-                notifying = false;
-                if (!ended) {
-                    listeners.tell(value);
-                }
-            });
-        }
-    }
-
-    /** Begins to close this with its client, which only logs a loss. */
-    final void startClosing() {
-        startClosing(false);
-    }
-
-    private void startClosing(boolean throwsLoss) {
-        if (!closing && !ended) {
-            closing = true;
-            silent = !throwsLoss;
-            flush(() -> end(null));
-        }
-    }
-
-    /**
-     * Ends it now.
-     *
-     * @param reason an error, or null if it was closed on request
-     */
-    final void end(@Nullable Failure reason) {
-        if (ended) {
-            return;
-        }
-        Failure loss = loss();
-        untold.set(silent ? null : loss);
-        ended = true;
-        release();
-        Failure failure = reason != null ? reason : loss != null ? loss : wasClosed();
-        for (Answer<?> answer : List.copyOf(pending)) {
-            answer.failed(failure);
-        }
-        if (reason == null && loss == null) {
-            closed.complete(null);
-        } else {
-            closed.completeExceptionally(new ServiceException(failure));
-        }
-        onEnd.run();
-    }
-
-    private Failure wasClosed() {
-        return Failure.permanent(0, name + " was closed");
-    }
-
-    private void requireOpen() {
-        if (ended) {
-            Failure reason = readableAfter;
-            throw new IllegalStateException(name + " is closed" + (reason == null ? "" : ": " + reason.message()));
-        }
-    }
+    void close();
 }

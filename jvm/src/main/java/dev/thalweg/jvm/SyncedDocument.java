@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the value that the application uses
  * @param <C> the type of a change
  */
-final class SyncedDocument<T, C> extends SharedDocument<T> {
+final class SyncedDocument<T, C> extends AbstractDocument<T> {
     private final LocalContents<T, C> contents;
     private final @Nullable StoredDocument<C> stored;
     private final OpenDocument<C> open;
@@ -72,7 +72,7 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
     }
 
     /** @param stored null for a document in memory */
-    SyncedDocument(JvmPlatform platform, DocumentUrl url, ClientSettings settings, LocalContents<T, C> contents,
+    SyncedDocument(ClientThread platform, DocumentUrl url, ClientSettings settings, LocalContents<T, C> contents,
             @Nullable StoredDocument<C> stored, Runnable onEnd) {
         super(platform, url.documentId(), contents.value(), onEnd);
         this.contents = contents;
@@ -150,7 +150,7 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
         @Override
         public void present(List<EphemeralChange> changes) {
             for (EphemeralChange change : changes) {
-                values.getOrDefault(change.namespace(), List.of()).forEach(PresenceValue::changed);
+                values.getOrDefault(change.namespace(), List.of()).forEach(AbstractPresence::changed);
             }
         }
 
@@ -224,7 +224,7 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
     }
 
     @Override
-    void whenSynced(Answer<@Nullable Void> answer) {
+    void whenSynced(PendingAnswer<@Nullable Void> answer) {
         open.whenSynced(Outcome.then(answer, report -> answer.succeeded(null)));
     }
 
@@ -307,7 +307,7 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
     }
 
     /** Under the client's own key in a namespace: {@code {"name": …, "value": …}}. */
-    private final class Value<V> extends PresenceValue<V> {
+    private final class Value<V> extends AbstractPresence<V> {
         private final String namespace;
         private final Codec<V> codec;
 

@@ -39,7 +39,7 @@ final class TenantMigrations {
             boolean done;
             do {
                 done = workers.awaitTermination(1, TimeUnit.SECONDS);
-                migration.listener.accept(total());
+                migration.listener().accept(total());
             } while (!done);
             result.complete(total());
         } catch (Throwable e) {

@@ -20,7 +20,7 @@ final class TextFolder implements AutoCloseable {
     private final DeviceStore store;
     private final Queue<String> damage;
 
-    private TextFolder(JvmPlatform platform, BlockingJournal blocking, String place, Queue<String> damage) {
+    private TextFolder(ClientThread platform, BlockingJournal blocking, String place, Queue<String> damage) {
         journal = new QueuedJournal(blocking, platform.executor());
         store = new DeviceStore(journal, place, platform.platform().ids(), new ArrayList<>());
         this.damage = damage;
@@ -31,7 +31,7 @@ final class TextFolder implements AutoCloseable {
      *
      * @throws IOException if it cannot be read, or another client uses it
      */
-    static TextFolder open(JvmPlatform platform, Path folder) throws IOException {
+    static TextFolder open(ClientThread platform, Path folder) throws IOException {
         Queue<String> damage = new ConcurrentLinkedQueue<>();
         return new TextFolder(platform, new ReopeningJournal(folder,
                 (file, from, length, reason) -> damage.add(file + " is damaged at byte " + from + ": " + reason)),
@@ -39,7 +39,7 @@ final class TextFolder implements AutoCloseable {
     }
 
     /** Returns the store in a journal, which is closed with this object. */
-    static TextFolder of(JvmPlatform platform, BlockingJournal journal) {
+    static TextFolder of(ClientThread platform, BlockingJournal journal) {
         return new TextFolder(platform, journal, "the journal", new ConcurrentLinkedQueue<>());
     }
 

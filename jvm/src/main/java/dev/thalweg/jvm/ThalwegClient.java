@@ -14,6 +14,7 @@ import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.internal.FileDocuments;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.signing.JvmSigner;
@@ -57,20 +58,29 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class ThalwegClient implements AutoCloseable {
-    final JvmPlatform machine;
+    static {
+        FileDocuments.register(ThalwegClient::openFiles);
+    }
+
+    final ClientThread machine;
     final DocumentOpener documents;
     final DocumentManager manager;
     private final LocalFirstOpener localFirst;
     private final Map<String, RunningProjection> projections = new ConcurrentHashMap<>();
 
-    ThalwegClient(JvmPlatform machine, ClientSettings settings) {
+    ThalwegClient(ClientThread machine, ClientSettings settings) {
         this.machine = machine;
         documents = new DocumentOpener(machine, settings);
         manager = new DocumentManager(machine, settings);
         localFirst = new LocalFirstOpener(machine, documents);
     }
 
-    private static ThalwegClient start(JvmPlatform machine, Function<Platform, ClientSettings> configuration) {
+    private <T> CompletableFuture<SharedDocument<T>> openFiles(String id, DocumentType<T> type,
+            FileDocuments.Mode mode) {
+        return documents.openFiles(id, type, mode);
+    }
+
+    private static ThalwegClient start(ClientThread machine, Function<Platform, ClientSettings> configuration) {
         try {
             return new ThalwegClient(machine,
                     configuration.apply(machine.platform()).deliveringTokensOn(machine.executor()));
@@ -82,7 +92,7 @@ public final class ThalwegClient implements AutoCloseable {
 
     private static ThalwegClient start(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTypes types,
             Client client, @Nullable SummaryPolicy summaries) {
-        return start(new JvmPlatform(),
+        return start(new ClientThread(),
                 platform -> new ClientSettings(endpoint, tokens, types, client, summaries, null));
     }
 
@@ -122,7 +132,7 @@ public final class ThalwegClient implements AutoCloseable {
      */
     public static ThalwegClient at(Function<? super Platform, ? extends ServiceFactory> service,
             boolean virtualThread) {
-        return start(virtualThread ? JvmPlatform.onVirtualThread() : new JvmPlatform(),
+        return start(virtualThread ? ClientThread.onVirtualThread() : new ClientThread(),
                 platform -> ClientSettings.of(service.apply(platform), allTypes(), ContainerServices.WRITER,
                         FallbackSummaries.DEFAULT));
     }
@@ -784,7 +794,7 @@ public final class ThalwegClient implements AutoCloseable {
             // They need the client's thread to store their progress.
             projections.values().forEach(RunningProjection::close);
         }
-        CompletableFuture<List<SharedDocument<?>>> closing = machine.call(documents::startClosing);
+        CompletableFuture<List<AbstractDocument<?>>> closing = machine.call(documents::startClosing);
         if (machine.inside()) {
             CompletableFuture<?>[] documentsClosed = closing.join().stream().map(SharedDocument::closed)
                     .toArray(CompletableFuture[]::new);

@@ -29,7 +29,7 @@ final class TypeScriptCodecs {
     /** Returns the expression for a codec, and declares what it needs. */
     String of(Codec<?> codec) {
         source.imported("Codec");
-        return codec instanceof RecordCodecs.Derived<?> derived ? of(derived.shape()) : BASIC.getOrDefault(codec, ANY);
+        return codec instanceof DerivedCodec<?> derived ? of(derived.shape()) : BASIC.getOrDefault(codec, ANY);
     }
 
     private String of(ValueShape shape) {

@@ -198,7 +198,8 @@ class JvmPlatformTest {
     /* A caller is in this state if the client closes after the caller has checked that its document is open. */
     @Test
     void aQuestionToAValueFailsIfThePlatformHasClosed() {
-        Shared<String> shared = new Shared<>(machine, "value", "", () -> {}) {
+        ClientThread thread = new ClientThread();
+        Shared<String> shared = new AbstractShared<>(thread, "value", "", () -> {}) {
             @Override
             void flush(Runnable done) {
                 done.run();
@@ -207,7 +208,7 @@ class JvmPlatformTest {
             @Override
             void release() {}
         };
-        machine.close();
+        thread.close();
         CompletableFuture<String> answer = shared.ask((value, result) -> result.succeeded(value));
         assertThat(answer).isDone();
         assertThatThrownBy(answer::join).hasCauseInstanceOf(ServiceException.class)

@@ -76,7 +76,7 @@ class SyncedAfterRejectionTest {
         marina.disconnect();
         marina.edit(berths -> berths.set("13", "Tern"));
         marina.edit(berths -> berths.set("14", "Skua"));
-        marina.platform().execute(() -> {
+        ((AbstractDocument<?>) marina).platform().execute(() -> {
             marina.connect();
             marina.close();
         });
@@ -89,7 +89,7 @@ class SyncedAfterRejectionTest {
         marina.disconnect();
         marina.read(berths -> {
             for (String berth : List.of("12", "13", "14")) {
-                marina.platform().executor().execute(() -> berths.set(berth, "Tern"));
+                ((AbstractDocument<?>) marina).platform().executor().execute(() -> berths.set(berth, "Tern"));
             }
             return berths;
         });

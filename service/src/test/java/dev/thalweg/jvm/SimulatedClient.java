@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /** Lets the simulation run the projections and migrations of a {@link ThalwegClient} on its own thread and clock. */
 public final class SimulatedClient implements AutoCloseable {
-    private final JvmPlatform platform;
+    private final ClientThread platform;
     private final DocumentOpener documents;
     private final DocumentManager manager;
 
@@ -25,7 +25,7 @@ public final class SimulatedClient implements AutoCloseable {
      */
     public SimulatedClient(Timers timers, BooleanSupplier inside, Consumer<BooleanSupplier> wait, Ids ids,
             ServiceFactory service) {
-        platform = new JvmPlatform(new Loop(timers, inside, wait), ids);
+        platform = new ClientThread(new Loop(timers, inside, wait), ids);
         ClientSettings settings = ClientSettings.of(service, ThalwegClient.allTypes(), ContainerServices.WRITER, null);
         documents = new DocumentOpener(platform, settings);
         manager = new DocumentManager(platform, settings);

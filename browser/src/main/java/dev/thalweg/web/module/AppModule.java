@@ -9,7 +9,7 @@ import org.teavm.jso.JSObject;
  * {@code thalweg-app.d.ts}.
  */
 @JSExportClasses({CommonExports.Client.class, CommonExports.StringsAndTrees.class})
-final class AppModule {
+public final class AppModule {
     private AppModule() {}
 
     /** See {@link Module#clearStore}. */

@@ -1,7 +1,6 @@
 package dev.thalweg.web.module;
 
 import dev.thalweg.eventgraph.ListChange;
-import dev.thalweg.eventgraph.ListJson;
 import dev.thalweg.sync.internal.ListEditor;
 import java.util.List;
 import org.teavm.jso.JSClass;
@@ -15,7 +14,7 @@ final class JsList extends JsEditor<List<ListChange>> {
     private final ListEditor list;
 
     JsList(ListEditor list) {
-        super(list, ListJson::changes);
+        super(list, ListChange::toJson);
         this.list = list;
     }
 

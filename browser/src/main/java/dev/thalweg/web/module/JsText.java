@@ -71,7 +71,7 @@ public final class JsText {
         Tools existing = tools;
         if (existing == null) {
             RichText text = replica.text();
-            existing = new Tools(text, new TextUndoManager(text), new TextPlayer(text.history()));
+            existing = new Tools(text, new TextUndoManager(text), text.history().player());
             tools = existing;
         }
         return existing;

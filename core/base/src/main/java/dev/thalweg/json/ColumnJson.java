@@ -99,58 +99,58 @@ public final class ColumnJson {
 
     private static final class Writer {
         final Columns columns = new Columns();
-        private final List<CompactJson.Writer> streams = new ArrayList<>();
+        private final List<CompactCodec.Writer> streams = new ArrayList<>();
         private final Map<String, Integer> strings = new HashMap<>();
 
-        private CompactJson.Writer heads(Column column) {
+        private CompactCodec.Writer heads(Column column) {
             while (streams.size() < 2 * columns.count) {
-                streams.add(new CompactJson.Writer());
+                streams.add(new CompactCodec.Writer());
             }
             return streams.get(2 * column.number);
         }
 
-        private CompactJson.Writer rest(Column column) {
+        private CompactCodec.Writer rest(Column column) {
             return streams.get(2 * column.number + 1);
         }
 
         void value(Column column, JsonValue value) {
-            CompactJson.Writer heads = heads(column);
+            CompactCodec.Writer heads = heads(column);
             switch (value) {
                 case JsonObject object -> {
-                    heads.head(CompactJson.OBJECT, 32, CompactJson.LONG_OBJECT, object.size());
+                    heads.head(CompactCodec.OBJECT, 32, CompactCodec.LONG_OBJECT, object.size());
                     for (int i = 0; i < object.size(); i++) {
                         string(columns.below(column, i, object.size(), true), object.name(i));
                         value(columns.below(column, i, object.size(), false), object.value(i));
                     }
                 }
                 case JsonArray array -> {
-                    heads.head(CompactJson.ARRAY, 32, CompactJson.LONG_ARRAY, array.size());
+                    heads.head(CompactCodec.ARRAY, 32, CompactCodec.LONG_ARRAY, array.size());
                     for (int i = 0; i < array.size(); i++) {
                         value(columns.below(column, i, array.size(), false), array.get(i));
                     }
                 }
                 case JsonString string -> string(column, string.value());
                 case JsonNumber number -> number(column, number.value());
-                case JsonBoolean bool -> heads.put(bool.value() ? CompactJson.TRUE : CompactJson.FALSE);
-                case JsonNull nothing -> heads.put(CompactJson.NULL);
+                case JsonBoolean bool -> heads.put(bool.value() ? CompactCodec.TRUE : CompactCodec.FALSE);
+                case JsonNull nothing -> heads.put(CompactCodec.NULL);
             }
         }
 
         private void number(Column column, double number) {
             if (number != Math.floor(number) || Math.abs(number) >= WHOLE) {
-                heads(column).put(CompactJson.DOUBLE);
+                heads(column).put(CompactCodec.DOUBLE);
                 rest(column).bits(number);
                 return;
             }
-            heads(column).put(CompactJson.POSITIVE);
+            heads(column).put(CompactCodec.POSITIVE);
             rest(column).varint(difference(number - column.last));
             column.last = number;
         }
 
         private void string(Column column, String text) {
             Integer known = strings.get(text);
-            CompactJson.Writer heads = heads(column);
-            CompactJson.Writer rest = rest(column);
+            CompactCodec.Writer heads = heads(column);
+            CompactCodec.Writer rest = rest(column);
             if (known != null) {
                 heads.put(AGAIN);
                 rest.varint(known);
@@ -173,12 +173,12 @@ public final class ColumnJson {
         }
 
         byte[] toBytes() {
-            CompactJson.Writer all = new CompactJson.Writer();
+            CompactCodec.Writer all = new CompactCodec.Writer();
             all.varint(streams.size());
-            for (CompactJson.Writer stream : streams) {
+            for (CompactCodec.Writer stream : streams) {
                 all.varint(stream.size());
             }
-            for (CompactJson.Writer stream : streams) {
+            for (CompactCodec.Writer stream : streams) {
                 all.append(stream);
             }
             return all.toBytes();
@@ -187,11 +187,11 @@ public final class ColumnJson {
 
     private static final class Reader {
         final Columns columns = new Columns();
-        private final List<CompactJson.Reader> streams = new ArrayList<>();
+        private final List<CompactCodec.Reader> streams = new ArrayList<>();
         private final List<String> strings = new ArrayList<>();
 
         Reader(byte[] bytes) throws ProtocolException {
-            CompactJson.Reader lengths = new CompactJson.Reader(bytes);
+            CompactCodec.Reader lengths = new CompactCodec.Reader(bytes);
             int[] starts = new int[lengths.count()];
             int length = 0;
             for (int i = 0; i < starts.length; i++) {
@@ -202,7 +202,7 @@ public final class ColumnJson {
                 }
             }
             for (int start : starts) {
-                CompactJson.Reader stream = new CompactJson.Reader(bytes);
+                CompactCodec.Reader stream = new CompactCodec.Reader(bytes);
                 stream.at = lengths.at + start;
                 streams.add(stream);
             }
@@ -212,7 +212,7 @@ public final class ColumnJson {
          * Streams have no end marker. Reading beyond the end of one yields bytes of the next, which is detected when
          * the value is encoded again.
          */
-        private CompactJson.Reader stream(int number) throws ProtocolException {
+        private CompactCodec.Reader stream(int number) throws ProtocolException {
             if (number >= streams.size()) {
                 throw new ProtocolException("column JSON has only " + streams.size() + " streams");
             }
@@ -220,23 +220,23 @@ public final class ColumnJson {
         }
 
         JsonValue value(Column column, int levels) throws ProtocolException {
-            CompactJson.Reader heads = stream(2 * column.number);
+            CompactCodec.Reader heads = stream(2 * column.number);
             int head = heads.next();
-            if (head >= CompactJson.ARRAY && head < AGAIN || head == CompactJson.LONG_ARRAY
-                    || head == CompactJson.LONG_OBJECT) {
+            if (head >= CompactCodec.ARRAY && head < AGAIN || head == CompactCodec.LONG_ARRAY
+                    || head == CompactCodec.LONG_OBJECT) {
                 if (levels < 1) {
                     throw new ProtocolException("column JSON exceeds the maximum depth");
                 }
-                boolean array = head < CompactJson.OBJECT || head == CompactJson.LONG_ARRAY;
+                boolean array = head < CompactCodec.OBJECT || head == CompactCodec.LONG_ARRAY;
                 int size = head >= AGAIN ? heads.count() : head & 0x1F;
                 return array ? array(column, size, levels) : object(column, size, levels);
             }
             return switch (head) {
-                case CompactJson.NULL -> JsonNull.NULL;
-                case CompactJson.FALSE -> JsonBoolean.FALSE;
-                case CompactJson.TRUE -> JsonBoolean.TRUE;
-                case CompactJson.DOUBLE -> stream(2 * column.number + 1).number();
-                case CompactJson.POSITIVE -> whole(column);
+                case CompactCodec.NULL -> JsonNull.NULL;
+                case CompactCodec.FALSE -> JsonBoolean.FALSE;
+                case CompactCodec.TRUE -> JsonBoolean.TRUE;
+                case CompactCodec.DOUBLE -> stream(2 * column.number + 1).number();
+                case CompactCodec.POSITIVE -> whole(column);
                 default -> new JsonString(string(column, head));
             };
         }
@@ -265,7 +265,7 @@ public final class ColumnJson {
         }
 
         private String string(Column column, int head) throws ProtocolException {
-            CompactJson.Reader rest = stream(2 * column.number + 1);
+            CompactCodec.Reader rest = stream(2 * column.number + 1);
             if (head == AGAIN) {
                 double known = rest.varint();
                 if (known < strings.size()) {

@@ -50,12 +50,13 @@ public record Certificate(String author, String signature) {
         }
     }
 
-    JsonValue toJson() {
+    /** Returns the certificate as it is stored in an entry. */
+    public JsonValue toJson() {
         return JsonArray.of(JsonValue.of(author), JsonValue.of(signature));
     }
 
     /** Returns null if the JSON is no certificate. Its entry is valid nevertheless, as it is for earlier releases. */
-    static @Nullable Certificate read(@Nullable JsonValue json) {
+    public static @Nullable Certificate read(@Nullable JsonValue json) {
         return json instanceof JsonArray both && both.size() == 2 && both.get(0) instanceof JsonString author
                 && both.get(1) instanceof JsonString signature ? new Certificate(author.value(), signature.value())
                         : null;

@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * Consecutive events of one agent, each the only parent of the next, in the JSON format in which replicas exchange
  * events of any kind of document. The format is that of mizchi/converge; {@link TableJson}, {@link TextJson} and
- * {@link ListJson} describe the operations.
+ * {@code ListJson} describe the operations.
  *
  * @param first the id of the first event; the others follow in sequence
  * @param parents the parents of the first event

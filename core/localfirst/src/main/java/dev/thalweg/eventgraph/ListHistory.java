@@ -26,6 +26,11 @@ public final class ListHistory {
         checkout = new ListPlayer(this);
     }
 
+    /** Returns a new player, which shows the list after any number of events. */
+    public ListPlayer player() {
+        return new ListPlayer(this);
+    }
+
     /** Returns the document. */
     public ListDocument document() {
         return document;

@@ -14,7 +14,7 @@ import java.util.Map;
  * The JSON format of list events and changes. Runs have the format of {@link TableJson} with operations of lists;
  * {@link TableJson#known} writes version vectors.
  */
-public final class ListJson {
+final class ListJson {
     private ListJson() {}
 
     /**
@@ -26,7 +26,7 @@ public final class ListJson {
      * element as {@code "move"} or {@code "set"}. A slot that was restored by undo has the id of the original event as
      * {@code "as"}. Each inserted or deleted slot is one event.
      */
-    public static JsonArray runs(ListDocument document, Map<String, Integer> vector) {
+    static JsonArray runs(ListDocument document, Map<String, Integer> vector) {
         return EventRun.toJson(document.eventsSince(vector, Integer.MAX_VALUE));
     }
 
@@ -69,7 +69,7 @@ public final class ListJson {
     }
 
     /** Merges {@link #runs} into a document, like {@link ListDocument#merge(byte[])}. */
-    public static ListMergeResult merge(ListDocument document, JsonValue runs) throws ProtocolException {
+    static ListMergeResult merge(ListDocument document, JsonValue runs) throws ProtocolException {
         return document.merge(batch(EventRun.read(DocumentKind.LIST, runs)));
     }
 
@@ -122,7 +122,7 @@ public final class ListJson {
      * Writes changes as {@code {"type":"insert","index","value"}}, {@code {"type":"delete","index"}},
      * {@code {"type":"move","from","to"}} and {@code {"type":"set","index","value"}}, to be applied in order.
      */
-    public static JsonArray changes(List<ListChange> changes) {
+    static JsonArray changes(List<ListChange> changes) {
         List<JsonValue> values = new ArrayList<>(changes.size());
         for (ListChange change : changes) {
             values.add(switch (change) {

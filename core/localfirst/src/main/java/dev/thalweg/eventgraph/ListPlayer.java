@@ -16,7 +16,7 @@ public final class ListPlayer {
     private int at;
 
     /** Starts at the empty list. */
-    public ListPlayer(ListHistory history) {
+    ListPlayer(ListHistory history) {
         this.history = history;
         elements = history.document().elementsIn(order);
     }

@@ -25,7 +25,7 @@ public final class TableJson {
         List<EventId> parents = last == 0 ? run.parents() : List.of(new EventId(id.agent(), id.sequence() - 1));
         return JsonObject.builder().put("id", EventIdJson.write(id)).put("deps", ids(parents))
                 .put("lamport", run.time() + last)
-                .put("op", RowForm.FORM.write(run.operations().get(last))).build();
+                .put("op", RowJson.write(run.operations().get(last))).build();
     }
 
     /**
@@ -42,7 +42,7 @@ public final class TableJson {
         for (TableRun run : runs) {
             List<JsonValue> operations = new ArrayList<>(run.operations().size());
             for (RowOperation operation : run.operations()) {
-                operations.add(RowForm.FORM.write(operation));
+                operations.add(RowJson.write(operation));
             }
             events.add(new EventRun(run.first(), run.parents(), run.time(), operations.size(), operations));
         }
@@ -63,7 +63,7 @@ public final class TableJson {
         for (EventRun run : events) {
             List<RowOperation> operations = new ArrayList<>(run.operations().size());
             for (JsonValue operation : run.operations()) {
-                operations.add(RowForm.FORM.read(operation));
+                operations.add(RowJson.read(operation));
             }
             runs.add(new TableRun(run.first(), run.parents(), run.time(), operations));
         }
@@ -75,11 +75,11 @@ public final class TableJson {
         List<JsonValue> values = new ArrayList<>(changes.size());
         for (RowChange change : changes) {
             values.add(switch (change) {
-                case RowChange.InsertRow insert -> RowForm.head("insert_row", insert.table(), insert.row())
-                        .put("values", RowForm.pairs(insert.values())).build();
-                case RowChange.SetCell set -> RowForm.head("set_cell", set.table(), set.row()).put("col", set.column())
+                case RowChange.InsertRow insert -> RowJson.head("insert_row", insert.table(), insert.row())
+                        .put("values", RowJson.pairs(insert.values())).build();
+                case RowChange.SetCell set -> RowJson.head("set_cell", set.table(), set.row()).put("col", set.column())
                         .put("value", set.value()).build();
-                case RowChange.DeleteRow delete -> RowForm.head("delete_row", delete.table(), delete.row()).build();
+                case RowChange.DeleteRow delete -> RowJson.head("delete_row", delete.table(), delete.row()).build();
             });
         }
         return new JsonArray(values);
@@ -91,7 +91,7 @@ public final class TableJson {
      * @throws ProtocolException if they are invalid or a column occurs twice
      */
     public static JsonObject readValues(JsonValue json) throws ProtocolException {
-        return RowForm.values(json);
+        return RowJson.values(json);
     }
 
     /** Writes the version of a document as {@code {"frontier","versions"}}. */

@@ -24,6 +24,11 @@ public final class TextHistory {
         units = new UnitHistory(document.graph(), document.log(), leafCapacity, fan);
     }
 
+    /** Returns a new player, which shows the text after any number of events. */
+    public TextPlayer player() {
+        return new TextPlayer(this);
+    }
+
     /** Returns the document. */
     public TextDocument document() {
         return document;

@@ -12,7 +12,7 @@ public final class TextPlayer {
     private int at;
 
     /** Starts at the empty text. */
-    public TextPlayer(TextHistory history) {
+    TextPlayer(TextHistory history) {
         this.history = history;
     }
 

@@ -135,7 +135,7 @@ public final class Tenants {
     }
 
     /** Returns the keys of a tenant, each padded to at least 64 bytes; none when the tenant is unknown. */
-    List<byte[]> keys(String tenantId) {
+    public List<byte[]> keys(String tenantId) {
         List<byte[]> known = fixed.get(tenantId);
         if (known != null || others == null) {
             return known == null ? List.of() : known;

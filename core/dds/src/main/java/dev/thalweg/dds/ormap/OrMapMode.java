@@ -20,7 +20,7 @@ public enum OrMapMode {
     }
 
     /** Returns the name in summaries. */
-    String word() {
+    public String word() {
         return word;
     }
 

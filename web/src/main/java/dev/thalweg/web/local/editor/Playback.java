@@ -86,7 +86,7 @@ final class Playback {
     private TextPlayer enter(TextHistory played) {
         TextPlayer entered = player;
         if (entered == null) {
-            entered = new TextPlayer(played);
+            entered = played.player();
             player = entered;
             screen = CodeMirror.show(host, "Text of editor " + name + " as it was");
         }
