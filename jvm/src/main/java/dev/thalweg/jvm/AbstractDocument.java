@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What service documents and local-first documents share: their listeners, and the report of lost edits. */
-abstract class AbstractDocument<T> extends AbstractShared<T> implements SharedDocument<T> {
+public abstract class AbstractDocument<T> extends AbstractShared<T> implements SharedDocument<T> {
     private final String id;
     private final List<UnsentEdit> unsent = new ArrayList<>();
     private @Nullable Consumer<? super UnsentEdit> unsentListener;
@@ -527,7 +527,7 @@ abstract class AbstractDocument<T> extends AbstractShared<T> implements SharedDo
     }
 
     @Override
-    final void flush(Runnable done) {
+    public final void flush(Runnable done) {
         List<Runnable> first = new ArrayList<>(List.of(() -> closeStore(done)));
         Runnable once = () -> {
             if (!first.isEmpty()) {

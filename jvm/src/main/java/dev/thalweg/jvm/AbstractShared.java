@@ -14,7 +14,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the calls of all threads on the thread that owns a value, until it is closed. */
-abstract class AbstractShared<T> implements Shared<T> {
+public abstract class AbstractShared<T> implements Shared<T> {
     private final ClientThread platform;
     private final String name;
     private T value;
@@ -34,7 +34,7 @@ abstract class AbstractShared<T> implements Shared<T> {
      * @param name  for error messages, such as {@code document plan}
      * @param onEnd runs on the client's thread after it has been closed
      */
-    AbstractShared(ClientThread platform, String name, T value, Runnable onEnd) {
+    public AbstractShared(ClientThread platform, String name, T value, Runnable onEnd) {
         this.platform = platform;
         this.name = name;
         this.value = value;
@@ -43,7 +43,7 @@ abstract class AbstractShared<T> implements Shared<T> {
     }
 
     /** An answer that fails when this is closed before it is given. */
-    static final class PendingAnswer<R extends @Nullable Object> implements Shared.Answer<R> {
+    public static final class PendingAnswer<R extends @Nullable Object> implements Shared.Answer<R> {
         private final AbstractShared<?> owner;
         private final CompletableFuture<R> future;
         private boolean asked;
@@ -145,16 +145,16 @@ abstract class AbstractShared<T> implements Shared<T> {
     }
 
     /** Calls {@code done} when pending edits have been sent, or after a few seconds. */
-    abstract void flush(Runnable done);
+    public abstract void flush(Runnable done);
 
     /** Releases what this uses. */
-    abstract void release();
+    public abstract void release();
 
-    final String name() {
+    public final String name() {
         return name;
     }
 
-    final T value() {
+    public final T value() {
         return value;
     }
 
@@ -163,7 +163,7 @@ abstract class AbstractShared<T> implements Shared<T> {
         value = next;
     }
 
-    final ClientThread platform() {
+    public final ClientThread platform() {
         return platform;
     }
 
@@ -211,7 +211,7 @@ abstract class AbstractShared<T> implements Shared<T> {
     }
 
     /** Starts a task on the client's thread and returns what it reports. */
-    final <R extends @Nullable Object> CompletableFuture<R> future(Consumer<PendingAnswer<R>> task) {
+    public final <R extends @Nullable Object> CompletableFuture<R> future(Consumer<PendingAnswer<R>> task) {
         requireOpen();
         CompletableFuture<R> future = platform.future();
         PendingAnswer<R> answer = new PendingAnswer<>(this, future);
@@ -240,7 +240,7 @@ abstract class AbstractShared<T> implements Shared<T> {
     }
 
     /** Notifies listeners at the end of this turn. */
-    final void changed() {
+    public final void changed() {
         if (!notifying) {
             notifying = true;
             platform.platform().timers().schedule(0, () -> {
@@ -253,7 +253,7 @@ abstract class AbstractShared<T> implements Shared<T> {
     }
 
     /** Begins to close this with its client, which only logs a loss. */
-    final void startClosing() {
+    public final void startClosing() {
         startClosing(false);
     }
 
@@ -270,7 +270,7 @@ abstract class AbstractShared<T> implements Shared<T> {
      *
      * @param reason an error, or null if it was closed on request
      */
-    final void end(@Nullable Failure reason) {
+    public final void end(@Nullable Failure reason) {
         if (ended) {
             return;
         }

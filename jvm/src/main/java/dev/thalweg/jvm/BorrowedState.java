@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the data types in it
  */
-final class BorrowedState<T> implements AutoCloseable {
+public final class BorrowedState<T> implements AutoCloseable {
     private final ClientThread platform;
     private final KeptStates states;
     private final KeptStates.Key key;
@@ -33,18 +33,18 @@ final class BorrowedState<T> implements AutoCloseable {
         sequenceNumber = state.container().sequenceNumber();
     }
 
-    int sequenceNumber() {
+    public int sequenceNumber() {
         return sequenceNumber;
     }
 
-    <R extends @Nullable Object> R read(Function<? super T, ? extends R> reader) {
+    public <R extends @Nullable Object> R read(Function<? super T, ? extends R> reader) {
         return platform.<R>runAndWait(() -> {
             requireOpen();
             return states.<R>returned(state, reader.apply(value));
         });
     }
 
-    CompletableFuture<byte[]> readBlob(Handle handle) {
+    public CompletableFuture<byte[]> readBlob(Handle handle) {
         return platform.runAndWait(() -> {
             requireOpen();
             return platform.<byte[]>ask(outcome -> state.container().readBlob(handle, outcome));

@@ -27,33 +27,32 @@ import org.jspecify.annotations.Nullable;
  * @param summaries when summaries are written, or null if never
  * @param service   replaces the service at the endpoint, or null
  */
-record ClientSettings(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTypes types, Client client,
+public record ClientSettings(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTypes types, Client client,
         @Nullable SummaryPolicy summaries, @Nullable ServiceFactory service) {
     private static final ServiceEndpoint NO_ENDPOINT = new ServiceEndpoint("", "", "", "none");
 
     /** Returns the settings for another kind of service, which has no URL. */
-    static ClientSettings of(ServiceFactory service, ChannelTypes types, Client client,
+    public static ClientSettings of(ServiceFactory service, ChannelTypes types, Client client,
             @Nullable SummaryPolicy summaries) {
         return new ClientSettings(NO_ENDPOINT, (request, outcome) -> outcome.failed(
                 Failure.permanent(0, "this client has no tokens")), types, client, summaries, service);
     }
 
     /** Returns the id of the tenant, or an empty text if that is unknown. */
-    String tenantId() {
+    public String tenantId() {
         return service == null ? endpoint.tenant() : service instanceof LocalFirstService own ? own.tenantId() : "";
     }
 
-    boolean addedTenant() {
+    public boolean addedTenant() {
         return service instanceof LocalFirstService own && own.addedTenant();
     }
 
-    @Nullable
-    AllTenants allTenants() {
+    public @Nullable AllTenants allTenants() {
         return service instanceof LocalFirstService own ? own.allTenants() : null;
     }
 
     /** Returns a copy whose provider can deliver tokens on any thread. */
-    ClientSettings deliveringTokensOn(Executor loop) {
+    public ClientSettings deliveringTokensOn(Executor loop) {
         return new ClientSettings(endpoint, new LoopTokens(tokens, loop), types, client, summaries, service);
     }
 
@@ -67,7 +66,7 @@ record ClientSettings(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTyp
      *
      * @throws IllegalArgumentException if the URL is invalid, or the service has none
      */
-    DocumentUrl locate(String idOrUrl) {
+    public DocumentUrl locate(String idOrUrl) {
         if (service != null && DocumentUrl.isUrl(idOrUrl)) {
             throw new IllegalArgumentException("this client opens documents by id, was " + idOrUrl);
         }
@@ -75,7 +74,7 @@ record ClientSettings(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTyp
     }
 
     /** Returns the services for documents at an endpoint. */
-    ContainerServices services(Platform platform, ServiceEndpoint at) {
+    public ContainerServices services(Platform platform, ServiceEndpoint at) {
         ServiceFactory factory = service == null ? new SocketIoServiceFactory(platform, at, tokens) : service;
         ContainerServices services = new ContainerServices(factory, platform.timers(),
                 platform.ids(), types, ContainerOptions.DEFAULT, client);

@@ -27,11 +27,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The thread of a client, with its sockets and its pending futures. {@link JvmPlatform} describes the shared methods. */
-final class ClientThread implements AutoCloseable {
+public final class ClientThread implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final long CLOSE_MILLIS = 1_000;
     /** The reason for what is pending when a client is closed. */
-    static final Failure CLOSED = Failure.permanent(0, "the client was closed");
+    public static final Failure CLOSED = Failure.permanent(0, "the client was closed");
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     private final EventLoop loop;
@@ -46,21 +46,21 @@ final class ClientThread implements AutoCloseable {
     private final Platform platform;
 
     /** Creates a platform with a thread of its own. */
-    ClientThread() {
+    public ClientThread() {
         this(new EventLoop("thalweg-" + COUNT.incrementAndGet()));
     }
 
-    ClientThread(EventLoop loop) {
+    public ClientThread(EventLoop loop) {
         this(loop, new JvmIds());
     }
 
-    ClientThread(EventLoop loop, Ids ids) {
+    public ClientThread(EventLoop loop, Ids ids) {
         this.loop = loop;
         requests = new JvmHttp(this::http, loop);
         platform = new Platform(loop, ids, this::open, requests);
     }
 
-    static ClientThread onVirtualThread() {
+    public static ClientThread onVirtualThread() {
         return new ClientThread(new EventLoop(Thread.ofVirtual().name("thalweg-" + COUNT.incrementAndGet()).factory(),
                 SafeLog.of(EventLoop.class)));
     }
@@ -113,7 +113,8 @@ final class ClientThread implements AutoCloseable {
     }
 
     /** Like {@link #ask(Consumer)}, with a {@link #future} that the caller can complete, too. */
-    <T extends @Nullable Object> CompletableFuture<T> ask(CompletableFuture<T> future, Consumer<Outcome<T>> question) {
+    public <T extends @Nullable Object> CompletableFuture<T> ask(CompletableFuture<T> future,
+            Consumer<Outcome<T>> question) {
         enter(future, () -> {
             try {
                 question.accept(new Outcome<T>() {
@@ -159,12 +160,12 @@ final class ClientThread implements AutoCloseable {
     }
 
     /** A task with a result. */
-    interface Task<R extends @Nullable Object> {
+    public interface Task<R extends @Nullable Object> {
         R run();
     }
 
     /** Returns a future that fails when the platform is closed before it is completed. */
-    <T extends @Nullable Object> CompletableFuture<T> future() {
+    public <T extends @Nullable Object> CompletableFuture<T> future() {
         CompletableFuture<T> future = new ClientFuture<>(loop);
         Runnable failing = () -> future.completeExceptionally(new ServiceException(CLOSED));
         pending.add(failing);
@@ -173,23 +174,23 @@ final class ClientThread implements AutoCloseable {
     }
 
     /** Throws an {@link IllegalStateException} if the platform is closed. */
-    void requireOpen() {
+    public void requireOpen() {
         if (loop.ended()) {
             throw new IllegalStateException("the client is closed");
         }
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return loop.ended();
     }
 
     /** Returns whether the caller is on the client's thread. */
-    boolean inside() {
+    public boolean inside() {
         return loop.inside();
     }
 
     /** Runs a task on the client's thread: now if the caller is there, and otherwise soon. */
-    void execute(Runnable task) {
+    public void execute(Runnable task) {
         if (loop.inside()) {
             task.run();
         } else {
@@ -198,7 +199,7 @@ final class ClientThread implements AutoCloseable {
     }
 
     /** Like {@link #execute(Runnable)}, for a task that completes a future. That fails if the platform is closed. */
-    void execute(CompletableFuture<?> future, Runnable task) {
+    public void execute(CompletableFuture<?> future, Runnable task) {
         execute(task);
         if (loop.ended()) {
             // It may have ended after the caller's check, and then has dropped the task.
@@ -211,7 +212,7 @@ final class ClientThread implements AutoCloseable {
      *
      * @throws IllegalStateException if the platform is closed
      */
-    <R extends @Nullable Object> R runAndWait(Task<R> task) {
+    public <R extends @Nullable Object> R runAndWait(Task<R> task) {
         if (loop.inside()) {
             return task.run();
         }
@@ -230,7 +231,7 @@ final class ClientThread implements AutoCloseable {
     }
 
     /** Returns the platform for documents that may only be edited on the client's thread: elsewhere, edits throw. */
-    Platform strict() {
+    public Platform strict() {
         return new Platform(loop.strict(), platform.ids(), platform.sockets(), platform.http());
     }
 

@@ -486,7 +486,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
     }
 
     @Override
-    void release() {
+    public void release() {
         if (presence != null) {
             presence.dispose();
         }

@@ -5,7 +5,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.schema.Codec;
 
 /** The codec of a class. */
-record DerivedCodec<T>(Class<T> type, ValueShape shape) implements Codec<T> {
+public record DerivedCodec<T>(Class<T> type, ValueShape shape) implements Codec<T> {
     @Override
     public JsonValue encode(T value) {
         return shape.encode(value, type.getSimpleName(), 0);

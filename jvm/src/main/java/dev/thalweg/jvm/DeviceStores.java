@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The folders and journals in which one client stores documents. Each is opened once, and stays open until the client is
  * closed or the folder is cleared. Paths are absolute and normalized, and all calls are made on the client's thread.
  */
-final class DeviceStores {
+public final class DeviceStores {
     private final ClientThread platform;
     private final Map<Path, TextFolder> folders = new HashMap<>();
     private final IdentityHashMap<BlockingJournal, TextFolder> journals = new IdentityHashMap<>();
@@ -129,7 +129,7 @@ final class DeviceStores {
         }
     }
 
-    void close() {
+    public void close() {
         folders.values().forEach(TextFolder::close);
         folders.clear();
         journals.values().forEach(TextFolder::close);

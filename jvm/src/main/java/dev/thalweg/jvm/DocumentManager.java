@@ -27,10 +27,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the requests that need the scope {@code doc:manage}, to a remote service or to one in this process. */
-final class DocumentManager {
+public final class DocumentManager {
     /** Decodes the result of a request. */
     @FunctionalInterface
-    interface Reader<R extends @Nullable Object> {
+    public interface Reader<R extends @Nullable Object> {
         R read(JsonObject result) throws ProtocolException;
     }
 
@@ -42,17 +42,17 @@ final class DocumentManager {
     /* Those for no document. Projections send several requests a second. */
     private final Tokens tenantTokens;
 
-    DocumentManager(ClientThread platform, ClientSettings settings) {
+    public DocumentManager(ClientThread platform, ClientSettings settings) {
         this.platform = platform;
         this.settings = settings;
         tenantTokens = tokens(settings.endpoint(), "");
     }
 
-    ClientThread platform() {
+    public ClientThread platform() {
         return platform;
     }
 
-    ClientSettings settings() {
+    public ClientSettings settings() {
         return settings;
     }
 
@@ -61,7 +61,7 @@ final class DocumentManager {
     }
 
     /** Sends a request about one document, with a token for that document. */
-    <R extends @Nullable Object> CompletableFuture<R> ofDocument(ManagementRequest request, String idOrUrl,
+    public <R extends @Nullable Object> CompletableFuture<R> ofDocument(ManagementRequest request, String idOrUrl,
             JsonObject arguments, Reader<R> reader) {
         DocumentUrl url = settings.locate(idOrUrl);
         return ask(reader, outcome -> send(request, url.endpoint(), tokens(url.endpoint(), url.documentId()),
@@ -69,7 +69,7 @@ final class DocumentManager {
     }
 
     /** Sends a request with a token for no document. */
-    <R extends @Nullable Object> CompletableFuture<R> ofTenant(ManagementRequest request, String target,
+    public <R extends @Nullable Object> CompletableFuture<R> ofTenant(ManagementRequest request, String target,
             JsonObject arguments, Reader<R> reader) {
         return ask(reader, outcome -> send(request, settings.endpoint(), tenantTokens, target, arguments, outcome));
     }
@@ -79,7 +79,7 @@ final class DocumentManager {
      *
      * @param limit 0 for the default of the service
      */
-    CompletableFuture<DocumentPage> documents(String after, int limit) {
+    public CompletableFuture<DocumentPage> documents(String after, int limit) {
         JsonObject page = JsonObject.builder().put("after", after)
                 .putIfPresent("limit", limit == 0 ? null : JsonValue.of(limit)).build();
         if (settings.service() != null) {
@@ -109,14 +109,14 @@ final class DocumentManager {
     }
 
     /** Deletes a feed in the tenants that the client covers, and completes with whether there was one. */
-    CompletableFuture<Boolean> deleteFeed(String name) {
+    public CompletableFuture<Boolean> deleteFeed(String name) {
         AllTenants all = settings.allTenants();
         return all != null ? all.deleteFeeds(name) : ofTenant(ManagementRequest.DELETE_FEED, name, JsonObject.EMPTY,
                 result -> result.optionalBool("deleted", false));
     }
 
     /** Starts a migration in the tenants that the client covers. */
-    CompletableFuture<MigrationProgress> migrate(Migration<?> migration, DocumentOpener documents) {
+    public CompletableFuture<MigrationProgress> migrate(Migration<?> migration, DocumentOpener documents) {
         platform.requireOpen();
         AllTenants all = settings.allTenants();
         return all != null ? new TenantMigrations(migration, all, platform.future()).start()
@@ -124,7 +124,7 @@ final class DocumentManager {
     }
 
     /** Replaces a user in one page of documents after the other. */
-    CompletableFuture<List<String>> replaceUser(JsonObject arguments, ReplacementPages pages) {
+    public CompletableFuture<List<String>> replaceUser(JsonObject arguments, ReplacementPages pages) {
         return this.<@Nullable String>ofTenant(ManagementRequest.REPLACE_USER, "", arguments, pages::add)
                 .thenCompose(next -> next == null ? pages.result()
                         : replaceUser(arguments.with("after", JsonValue.of(next)), pages));

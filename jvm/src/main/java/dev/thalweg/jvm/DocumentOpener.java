@@ -31,9 +31,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Opens service documents by name for {@link ThalwegClient}, and closes all its documents with it. */
-final class DocumentOpener {
+public final class DocumentOpener {
     /** Documents of programs that declare no type. */
-    static final DocumentType<SharedMap> ROOT = DocumentType.of(parts -> parts.object("root", SharedMap.TYPE));
+    public static final DocumentType<SharedMap> ROOT = DocumentType.of(parts -> parts.object("root", SharedMap.TYPE));
 
     private static final int MAX_VERSIONS = 100;
 
@@ -46,22 +46,22 @@ final class DocumentOpener {
     private final Set<Object> drafts = new HashSet<>();
     private int draftsToWarn = 100;
 
-    DocumentOpener(ClientThread platform, ClientSettings settings) {
+    public DocumentOpener(ClientThread platform, ClientSettings settings) {
         this.platform = platform;
         this.settings = settings;
         states = new KeptStates(platform.platform().timers());
         stores = new DeviceStores(platform);
     }
 
-    ClientSettings settings() {
+    public ClientSettings settings() {
         return settings;
     }
 
-    KeptStates states() {
+    public KeptStates states() {
         return states;
     }
 
-    DeviceStores stores() {
+    public DeviceStores stores() {
         return stores;
     }
 
@@ -70,12 +70,12 @@ final class DocumentOpener {
      *
      * @param store the folder in which it is kept, or null
      */
-    <T> CompletableFuture<SharedDocument<T>> open(String idOrUrl, DocumentType<T> type,
+    public <T> CompletableFuture<SharedDocument<T>> open(String idOrUrl, DocumentType<T> type,
             @Nullable Consumer<? super T> first, @Nullable Path store) {
         return open(settings.locate(idOrUrl), type, first, store);
     }
 
-    <T> CompletableFuture<SharedDocument<T>> open(DocumentUrl url, DocumentType<T> type,
+    public <T> CompletableFuture<SharedDocument<T>> open(DocumentUrl url, DocumentType<T> type,
             @Nullable Consumer<? super T> first, @Nullable Path store) {
         // A store can have edits of earlier openings, which only a writer sends.
         ContainerServices services = store == null && settings.service() instanceof LocalFirstService own
@@ -113,7 +113,8 @@ final class DocumentOpener {
     }
 
     /** Opens the document that keeps the Word files of another one. */
-    <T> CompletableFuture<SharedDocument<T>> openFiles(String id, DocumentType<T> type, FileDocuments.Mode mode) {
+    public <T> CompletableFuture<SharedDocument<T>> openFiles(String id, DocumentType<T> type,
+            FileDocuments.Mode mode) {
         DocumentUrl shared = settings.locate(id);
         DocumentUrl url = new DocumentUrl(shared.endpoint(), ReservedIds.FILES + shared.documentId());
         return switch (mode) {
@@ -152,7 +153,7 @@ final class DocumentOpener {
     }
 
     /** Creates a document whose id the service chooses. */
-    <T> CompletableFuture<SharedDocument<T>> create(DocumentType<T> type, Consumer<? super T> first) {
+    public <T> CompletableFuture<SharedDocument<T>> create(DocumentType<T> type, Consumer<? super T> first) {
         ContainerServices services = services(settings.endpoint());
         return ask(outcome -> {
             Container container = Container.create(services, type.schema());
@@ -162,7 +163,7 @@ final class DocumentOpener {
     }
 
     /** Lists the latest versions of a document. */
-    CompletableFuture<List<DocumentVersion>> versions(String idOrUrl) {
+    public CompletableFuture<List<DocumentVersion>> versions(String idOrUrl) {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> versions.list(MAX_VERSIONS,
                 Outcome.then(outcome, found -> outcome.succeeded(found.stream().map(DocumentVersion::of).toList()))));
@@ -173,7 +174,7 @@ final class DocumentOpener {
      *
      * @param attempted called when the program tries to edit it
      */
-    <T> CompletableFuture<SharedDocument<T>> openLatest(String id, DocumentType<T> type, Runnable attempted) {
+    public <T> CompletableFuture<SharedDocument<T>> openLatest(String id, DocumentType<T> type, Runnable attempted) {
         ContainerServices usual = services(settings.endpoint());
         // Not located: an id from the service is never a URL.
         DocumentVersions versions = new DocumentVersions(new ContainerServices(usual.service(),
@@ -184,7 +185,7 @@ final class DocumentOpener {
     }
 
     /** Opens a document that exists as a client of a type, which joins at once and writes no summaries. */
-    <T> CompletableFuture<AbstractDocument<T>> openAs(String id, DocumentType<T> type, String clientType) {
+    public <T> CompletableFuture<AbstractDocument<T>> openAs(String id, DocumentType<T> type, String clientType) {
         Client own = settings.client();
         ContainerServices usual = services(settings.endpoint());
         ContainerServices services = new ContainerServices(usual.service(), usual.timers(), usual.ids(), usual.types(),
@@ -195,21 +196,22 @@ final class DocumentOpener {
     }
 
     /** Opens a version of a document, read-only. */
-    <T> CompletableFuture<SharedDocument<T>> openVersion(String idOrUrl, String version, DocumentType<T> type) {
+    public <T> CompletableFuture<SharedDocument<T>> openVersion(String idOrUrl, String version, DocumentType<T> type) {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> versions.open(version, type.schema(),
                 Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
     }
 
     /** Opens a point in the history of a document, read-only. */
-    <T> CompletableFuture<SharedDocument<T>> openAt(String idOrUrl, int sequenceNumber, DocumentType<T> type) {
+    public <T> CompletableFuture<SharedDocument<T>> openAt(String idOrUrl, int sequenceNumber, DocumentType<T> type) {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> versions.openAt(sequenceNumber, type.schema(),
                 Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
     }
 
     /** Opens a draft at a point in the history of a document, or without one at its latest state. */
-    <T> CompletableFuture<Draft<T>> draft(String idOrUrl, @Nullable Integer sequenceNumber, DocumentType<T> type) {
+    public <T> CompletableFuture<Draft<T>> draft(String idOrUrl, @Nullable Integer sequenceNumber,
+            DocumentType<T> type) {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> {
             Outcome<OpenDraft> opened = Outcome.then(outcome,
@@ -240,12 +242,12 @@ final class DocumentOpener {
     }
 
     /** Sends a request about the history of a document. */
-    <R extends @Nullable Object> CompletableFuture<R> history(HistoryRequest request, String idOrUrl,
+    public <R extends @Nullable Object> CompletableFuture<R> history(HistoryRequest request, String idOrUrl,
             JsonObject.Builder arguments, DocumentManager.Reader<R> reader) {
         return this.<R>history(request, settings.locate(idOrUrl), arguments, reader);
     }
 
-    <R extends @Nullable Object> CompletableFuture<R> history(HistoryRequest request, DocumentUrl url,
+    public <R extends @Nullable Object> CompletableFuture<R> history(HistoryRequest request, DocumentUrl url,
             JsonObject.Builder arguments, DocumentManager.Reader<R> reader) {
         DocumentVersions versions = versionsOf(url);
         return this.<R>ask(
@@ -253,12 +255,12 @@ final class DocumentOpener {
     }
 
     /** Reads the stored state of a document without connecting to it. */
-    <T, R extends @Nullable Object> CompletableFuture<R> read(String idOrUrl, DocumentType<T> type,
+    public <T, R extends @Nullable Object> CompletableFuture<R> read(String idOrUrl, DocumentType<T> type,
             Function<? super T, ? extends R> reader) {
         return this.<T, R>read(settings.locate(idOrUrl), type, reader);
     }
 
-    <T, R extends @Nullable Object> CompletableFuture<R> read(DocumentUrl url, DocumentType<T> type,
+    public <T, R extends @Nullable Object> CompletableFuture<R> read(DocumentUrl url, DocumentType<T> type,
             Function<? super T, ? extends R> reader) {
         DocumentVersions versions = versionsOf(url);
         KeptStates.Key key = new KeptStates.Key(url.endpoint(), url.documentId(), type.schema(), "");
@@ -273,7 +275,7 @@ final class DocumentOpener {
     }
 
     /** Gives a projection the stored state of a document, without connecting to it. */
-    <T> CompletableFuture<BorrowedState<T>> borrow(String id, DocumentType<T> type, String projection) {
+    public <T> CompletableFuture<BorrowedState<T>> borrow(String id, DocumentType<T> type, String projection) {
         // Not located: an id from the service is never a URL.
         DocumentVersions versions = new DocumentVersions(services(settings.endpoint()), id);
         KeptStates.Key key = new KeptStates.Key(settings.endpoint(), id, type.schema(), projection);
@@ -289,13 +291,13 @@ final class DocumentOpener {
     }
 
     /** Copies a version into a new document and returns its id. */
-    CompletableFuture<String> copy(String idOrUrl, String version, String newId) {
+    public CompletableFuture<String> copy(String idOrUrl, String version, String newId) {
         DocumentVersions versions = versionsOf(idOrUrl);
         return ask(outcome -> versions.copy(version, newId, outcome));
     }
 
     /** Creates a document with the latest state of another one after an edit. */
-    <T> CompletableFuture<DuplicateResult> duplicate(String idOrUrl, DocumentOpener target, String newId,
+    public <T> CompletableFuture<DuplicateResult> duplicate(String idOrUrl, DocumentOpener target, String newId,
             DocumentType<T> type, Consumer<? super T> edit) {
         target.platform.requireOpen();
         DocumentUrl url = settings.locate(idOrUrl);
@@ -348,18 +350,18 @@ final class DocumentOpener {
     }
 
     /** Deletes the documents and the files of a folder. */
-    CompletableFuture<@Nullable Void> clearStore(Path folder, boolean force) {
+    public CompletableFuture<@Nullable Void> clearStore(Path folder, boolean force) {
         Path path = folder.toAbsolutePath().normalize();
         return this.<@Nullable Void>ask((Outcome<@Nullable Void> outcome) -> stores.clear(path, force, outcome));
     }
 
     /** Deletes the documents of a journal. */
-    CompletableFuture<@Nullable Void> clearStore(BlockingJournal journal, boolean force) {
+    public CompletableFuture<@Nullable Void> clearStore(BlockingJournal journal, boolean force) {
         return this.<@Nullable Void>ask((Outcome<@Nullable Void> outcome) -> stores.clear(journal, force, outcome));
     }
 
     /** Starts to close all documents; returns them. Called on the client's thread. */
-    List<AbstractDocument<?>> startClosing() {
+    public List<AbstractDocument<?>> startClosing() {
         closing = true;
         states.close();
         List<AbstractDocument<?>> open = List.copyOf(documents);

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The service would load the whole document for each request for changes. So the log is applied to a replica here, which
  * is kept between calls if it is large, or if some of its edits have not been delivered.
  */
-final class EditReplay {
+public final class EditReplay {
     private static final System.Logger LOG = SafeLog.of(Projection.class);
     private static final ContainerSchema NO_SCHEMA = ContainerSchema.builder().build();
     private static final int GONE = 410;
@@ -83,7 +83,7 @@ final class EditReplay {
     private final Instant since;
     private final DocumentService service;
 
-    EditReplay(ClientThread platform, ClientSettings settings, KeptStates states, String projection,
+    public EditReplay(ClientThread platform, ClientSettings settings, KeptStates states, String projection,
             EditFollower follower, String documentId, Instant firstStart) {
         this.platform = platform;
         this.settings = settings;
@@ -100,7 +100,7 @@ final class EditReplay {
      *
      * @param created of the document, in milliseconds since 1970
      */
-    boolean follow(double created, int from, int to, EditFollower.Portion portion) throws Exception {
+    public boolean follow(double created, int from, int to, EditFollower.Portion portion) throws Exception {
         Followed followed = platform.<@Nullable Object>runAndWait(() -> states.remove(key)) instanceof Followed kept
                 && kept.follower.equals(follower) && kept.created == created && kept.continues(from, to)
                 && hasSameHistory(kept) ? kept

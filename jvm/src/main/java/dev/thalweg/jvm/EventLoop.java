@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * tasks. It is a daemon thread, so it does not keep the JVM running.
  */
 /* Not final, because the simulation runs clients on its own clock. */
-class EventLoop implements Timers {
+public class EventLoop implements Timers {
     private final System.Logger log;
     private final ScheduledThreadPoolExecutor executor;
     /* The system clock is read once, so that the time never decreases. */
@@ -32,7 +32,7 @@ class EventLoop implements Timers {
     private volatile boolean ended;
     private volatile boolean warned;
 
-    EventLoop(String name) {
+    public EventLoop(String name) {
         this(name, SafeLog.of(EventLoop.class));
     }
 
@@ -64,12 +64,12 @@ class EventLoop implements Timers {
     }
 
     /** Returns a loop with the same thread and clock, which can end while this one continues. */
-    EventLoop share() {
+    public EventLoop share() {
         return new EventLoop(this);
     }
 
     /** Returns whether tasks are waiting whose time has come. */
-    boolean hasDueTasks() {
+    public boolean hasDueTasks() {
         return executor.getQueue().peek() instanceof Delayed next && next.getDelay(TimeUnit.NANOSECONDS) <= 0;
     }
 
@@ -143,7 +143,7 @@ class EventLoop implements Timers {
     }
 
     /** Runs a task after all earlier ones. Has no effect once the loop has ended. */
-    void execute(Runnable task) {
+    public void execute(Runnable task) {
         try {
             if (!ended) {
                 executor.execute(guarded(task));
@@ -154,19 +154,19 @@ class EventLoop implements Timers {
     }
 
     /** Returns whether the current thread is this loop. */
-    boolean inside() {
+    public boolean inside() {
         return owner == null ? Thread.currentThread() == thread : owner.inside();
     }
 
     /** Called before a thread waits for a future that this loop completes. */
-    void beforeWaiting(Future<?> future) {
+    public void beforeWaiting(Future<?> future) {
         if (inside() && !future.isDone()) {
             throw new IllegalStateException("the client's thread cannot wait for a future that it completes itself:"
                     + " use thenAccept, or wait on another thread");
         }
     }
 
-    boolean ended() {
+    public boolean ended() {
         return ended || executor.isShutdown();
     }
 

@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads a feed of the client's tenant with requests to its service. */
-final class Feed implements FeedReader {
+public final class Feed implements FeedReader {
     private static final int MAX_NAME = 100;
 
     private final DocumentManager manager;
@@ -24,14 +24,14 @@ final class Feed implements FeedReader {
     private final long started = System.currentTimeMillis();
 
     /** @param pauseMillis for how long a document must have been unchanged to be listed */
-    Feed(DocumentManager manager, String name, long pauseMillis) {
+    public Feed(DocumentManager manager, String name, long pauseMillis) {
         this.manager = manager;
         this.name = name;
         this.pauseMillis = pauseMillis;
     }
 
     /** Returns the name of a projection or migration, or throws an {@link IllegalArgumentException}. */
-    static String checkedName(String kind, String name) {
+    public static String checkedName(String kind, String name) {
         if (name.length() > MAX_NAME || !name.matches("[A-Za-z0-9][A-Za-z0-9._-]*")) {
             throw new IllegalArgumentException(
                     "the name of a " + kind + " must have 1 to " + MAX_NAME + " letters, digits,"
@@ -41,7 +41,7 @@ final class Feed implements FeedReader {
     }
 
     /** Returns the name of a migration's feed, which no projection can have. */
-    static String ofMigration(String name) {
+    public static String ofMigration(String name) {
         return "migration:" + name;
     }
 

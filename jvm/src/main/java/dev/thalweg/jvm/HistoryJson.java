@@ -9,18 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reads the members of responses about the history. */
-final class HistoryJson {
+public final class HistoryJson {
     private HistoryJson() {}
 
-    static int point(JsonObject json, String name) throws ProtocolException {
+    public static int point(JsonObject json, String name) throws ProtocolException {
         return json.integer(name, 0, Integer.MAX_VALUE);
     }
 
-    static Instant time(JsonObject json, String name) throws ProtocolException {
+    public static Instant time(JsonObject json, String name) throws ProtocolException {
         return Instant.ofEpochMilli((long) json.number(name));
     }
 
-    static List<String> strings(JsonObject json, String name) throws ProtocolException {
+    public static List<String> strings(JsonObject json, String name) throws ProtocolException {
         List<String> strings = new ArrayList<>();
         for (JsonValue value : json.array(name).values()) {
             strings.add(JsonCasts.string(value, name));
@@ -28,7 +28,8 @@ final class HistoryJson {
         return List.copyOf(strings);
     }
 
-    static <T> List<T> list(JsonObject json, String name, DocumentManager.Reader<T> element) throws ProtocolException {
+    public static <T> List<T> list(JsonObject json, String name, DocumentManager.Reader<T> element)
+            throws ProtocolException {
         List<T> elements = new ArrayList<>();
         for (JsonValue value : json.array(name).values()) {
             elements.add(element.read(JsonCasts.object(value, name)));

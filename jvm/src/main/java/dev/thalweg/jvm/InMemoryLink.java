@@ -25,8 +25,8 @@ import java.util.concurrent.Executor;
  * Connects one client to an {@link InMemoryService}. For local-first documents it replaces the WebSockets and requests of
  * the sync API.
  */
-final class InMemoryLink implements LocalFirstService {
-    static final String TENANT = "memory";
+public final class InMemoryLink implements LocalFirstService {
+    public static final String TENANT = "memory";
     private static final String URL = "http://memory.invalid";
     private static final String PEER = "peer_id=";
     private static final int NORMAL_CLOSURE = 1000;
@@ -42,7 +42,8 @@ final class InMemoryLink implements LocalFirstService {
     private boolean paused;
 
     /** @param thread that of the service, which outlives the client */
-    InMemoryLink(Platform client, Executor thread, LoopbackLink documents, EdgeService localFirst, TokenProvider tokens,
+    public InMemoryLink(Platform client, Executor thread, LoopbackLink documents, EdgeService localFirst,
+            TokenProvider tokens,
             JsonObject user) {
         this.platform = new Platform(client.timers(), client.ids(), Socket::new, this::request);
         this.thread = thread;
@@ -73,7 +74,7 @@ final class InMemoryLink implements LocalFirstService {
     }
 
     /** Starts or ends a pause. */
-    void hold(boolean hold) {
+    public void hold(boolean hold) {
         paused = hold;
         if (hold) {
             documents.pause();

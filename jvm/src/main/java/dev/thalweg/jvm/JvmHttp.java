@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@link Http} based on {@code java.net.http}. Outcomes are called on the event loop. */
-final class JvmHttp implements BinaryHttp {
+public final class JvmHttp implements BinaryHttp {
     private static final double STALL_MILLIS = 30_000;
 
     private final Supplier<HttpClient> client;
@@ -144,7 +144,7 @@ final class JvmHttp implements BinaryHttp {
     }
 
     /** Returns a description of an error without the wrappers of futures. */
-    static String describe(Throwable error) {
+    public static String describe(Throwable error) {
         Throwable cause = error instanceof CompletionException && error.getCause() != null ? error.getCause() : error;
         String message = cause.getMessage();
         return message == null || message.isEmpty() ? cause.getClass().getSimpleName() : message;

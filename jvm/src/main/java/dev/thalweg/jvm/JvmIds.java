@@ -5,7 +5,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Random ids from the platform's secure random number generator. */
-final class JvmIds implements Ids {
+public final class JvmIds implements Ids {
     @Override
     public String uuid() {
         return UUID.randomUUID().toString();

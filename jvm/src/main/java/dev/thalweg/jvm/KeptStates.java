@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Gives reads and projections the stored state of documents. It keeps that of a large one for a while, so that the next
  * call costs only the messages since. Used on the client's thread.
  */
-final class KeptStates {
+public final class KeptStates {
     /* A smaller document is loaded about as quickly as it is brought up to date. */
-    static final long MIN_BYTES = 256 * 1024;
+    public static final long MIN_BYTES = 256 * 1024;
     /* For all clients of the process together. */
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
     private static final AtomicLong BYTES = new AtomicLong();
@@ -36,7 +36,7 @@ final class KeptStates {
      *
      * @param projection its name, or empty for reads
      */
-    record Key(ServiceEndpoint endpoint, String documentId, ContainerSchema schema, String projection) {}
+    public record Key(ServiceEndpoint endpoint, String documentId, ContainerSchema schema, String projection) {}
 
     private record Kept(Object state, Container container, long bytes, Subscription expiry) {}
 
@@ -49,7 +49,7 @@ final class KeptStates {
     private final Set<UpdatedContainer> exposed = new HashSet<>();
     private boolean closed;
 
-    KeptStates(Timers timers) {
+    public KeptStates(Timers timers) {
         this.timers = timers;
     }
 
@@ -141,7 +141,7 @@ final class KeptStates {
     }
 
     /** Like {@link #giveBack}, for a state of another kind. {@link #remove} returns it. */
-    void keep(Key key, Object state, Container container, long bytes) {
+    public void keep(Key key, Object state, Container container, long bytes) {
         drop(key);
         if (closed || !isWorthKeeping(bytes) || container.disposed()) {
             container.dispose();
@@ -155,7 +155,7 @@ final class KeptStates {
     }
 
     /** Closes all states, now or when they are given back. */
-    void close() {
+    public void close() {
         closed = true;
         List.copyOf(kept.keySet()).forEach(this::drop);
     }
@@ -169,8 +169,7 @@ final class KeptStates {
     }
 
     /** Returns a state and no longer keeps it, or returns null. */
-    @Nullable
-    Object remove(Key key) {
+    public @Nullable Object remove(Key key) {
         Kept entry = kept.remove(key);
         if (entry == null) {
             return null;

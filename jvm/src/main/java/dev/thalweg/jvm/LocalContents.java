@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the value that the application uses
  * @param <C> the type of a change
  */
-interface LocalContents<T, C> {
+public interface LocalContents<T, C> {
     /** Returns the replica. */
     Replica<C> replica();
 

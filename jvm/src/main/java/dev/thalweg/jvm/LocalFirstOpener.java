@@ -19,14 +19,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Opens local-first texts, tables and lists for {@link ThalwegClient}. */
-final class LocalFirstOpener {
+public final class LocalFirstOpener {
     private final ClientThread platform;
     private final DocumentOpener documents;
     private final ClientSettings settings;
     private final DeviceStores stores;
 
     /** @param documents closes them with the client, and has the stores that they share with service documents */
-    LocalFirstOpener(ClientThread platform, DocumentOpener documents) {
+    public LocalFirstOpener(ClientThread platform, DocumentOpener documents) {
         this.platform = platform;
         this.documents = documents;
         settings = documents.settings();
@@ -38,25 +38,28 @@ final class LocalFirstOpener {
      *
      * @param kind creates empty contents for the name of a replica
      */
-    <T, C> CompletableFuture<SharedDocument<T>> open(String nameOrUrl, Function<String, LocalContents<T, C>> kind) {
+    public <T, C> CompletableFuture<SharedDocument<T>> open(String nameOrUrl,
+            Function<String, LocalContents<T, C>> kind) {
         DocumentUrl url = locate(nameOrUrl);
         return documents.ask(outcome -> local(url, empty(kind), null).start(outcome));
     }
 
     /** Opens a local-first document that is stored in a folder. */
-    <T, C> CompletableFuture<SharedDocument<T>> open(String nameOrUrl, Function<String, LocalContents<T, C>> kind,
+    public <T, C> CompletableFuture<SharedDocument<T>> open(String nameOrUrl,
+            Function<String, LocalContents<T, C>> kind,
             Path folder, boolean adopt) {
         return open(nameOrUrl, kind, adopt, () -> stores.folder(folder.toAbsolutePath().normalize()));
     }
 
     /** Opens a local-first document that is stored in a journal. */
-    <T, C> CompletableFuture<SharedDocument<T>> open(String nameOrUrl, Function<String, LocalContents<T, C>> kind,
+    public <T, C> CompletableFuture<SharedDocument<T>> open(String nameOrUrl,
+            Function<String, LocalContents<T, C>> kind,
             BlockingJournal journal, boolean adopt) {
         return open(nameOrUrl, kind, adopt, () -> stores.journal(journal));
     }
 
     /** Returns the kind of signed tables, with a new key for each opening that writes for an author. */
-    Function<String, LocalContents<Tables, List<SignedItem>>> signedTables(String nameOrUrl, JvmSigner author) {
+    public Function<String, LocalContents<Tables, List<SignedItem>>> signedTables(String nameOrUrl, JvmSigner author) {
         String name = locate(nameOrUrl).documentId();
         VerifiedReplica.requireName(name);
         return agent -> new SignedTableContents(name, author, platform.platform().timers());

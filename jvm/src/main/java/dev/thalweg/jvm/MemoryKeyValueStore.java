@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /** Holds the local-first documents of an {@link InMemoryService}. */
-final class MemoryKeyValueStore implements KeyValueStore {
+public final class MemoryKeyValueStore implements KeyValueStore {
     private final NavigableMap<String, Entry> entries = new TreeMap<>();
     private final Executor thread;
     private long writes;
 
-    MemoryKeyValueStore(Executor thread) {
+    public MemoryKeyValueStore(Executor thread) {
         this.thread = thread;
     }
 

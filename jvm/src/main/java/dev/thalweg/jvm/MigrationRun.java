@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.LongAdder;
  * A document that fails is not reported as handled, so it stays pending. One that is edited becomes pending again. If
  * another process takes the feed over during a pass, both continue; the service stores only one edit of a document.
  */
-final class MigrationRun {
+public final class MigrationRun {
     private static final System.Logger LOG = SafeLog.of(Migration.class);
     private static final int THREADS = 4;
     /* The service keeps other processes away for six seconds after a poll. */
@@ -41,7 +41,7 @@ final class MigrationRun {
     private final LongAdder visited = new LongAdder();
 
     /** @param result ends the pass if it is completed or cancelled */
-    MigrationRun(Migration<?> migration, DocumentManager manager, DocumentOpener documents,
+    public MigrationRun(Migration<?> migration, DocumentManager manager, DocumentOpener documents,
             CompletableFuture<MigrationProgress> result) {
         this.migration = migration;
         this.feed = new Feed(manager, Feed.ofMigration(migration.name()), 0);
@@ -50,14 +50,14 @@ final class MigrationRun {
     }
 
     /** Returns the result. */
-    CompletableFuture<MigrationProgress> start() {
+    public CompletableFuture<MigrationProgress> start() {
         Thread.ofVirtual().name("thalweg-migration-" + migration.name())
                 .start(() -> run(Executors.newFixedThreadPool(THREADS, Thread.ofVirtual().factory())));
         return result;
     }
 
     /** Makes the pass, closes the workers and completes the result. Blocks. */
-    void run(ExecutorService workers) {
+    public void run(ExecutorService workers) {
         try {
             try (workers) {
                 pass(workers);

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param document read-only and without a connection, or null if it has been deleted
  */
-record ProjectedState<T>(String tenantId, String documentId, int sequenceNumber, Set<String> users,
+public record ProjectedState<T>(String tenantId, String documentId, int sequenceNumber, Set<String> users,
         @Nullable BorrowedState<T> document) implements Projection.State<T> {
     @Override
     public boolean deleted() {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * the time limit is interrupted. Tenants take turns. Thread-safe.
  */
 /* An interrupt does not end every call, for example not one that reads from a socket. So its thread is replaced. */
-final class ProjectionCalls {
+public final class ProjectionCalls {
     private static final System.Logger LOG = SafeLog.of(Projection.class);
     private static final int THREADS = 4;
     /* Only for tenants without a running call, so that these need not wait for the calls of a busy one. */
@@ -58,7 +58,7 @@ final class ProjectionCalls {
     /* By tenant, in the order of their turns. No queue is empty. */
     private final Map<String, Queue<Call>> waiting = new LinkedHashMap<>();
 
-    ProjectionCalls(String name, Duration limit, boolean severalTenants, ThreadFactory threads) {
+    public ProjectionCalls(String name, Duration limit, boolean severalTenants, ThreadFactory threads) {
         this.name = name;
         this.limit = limit;
         maxOfTenant = severalTenants ? MAX_OF_ONE_TENANT : Integer.MAX_VALUE;
@@ -66,7 +66,7 @@ final class ProjectionCalls {
                 threads);
     }
 
-    synchronized void execute(DocumentId document, Runnable task) {
+    public synchronized void execute(DocumentId document, Runnable task) {
         waiting.computeIfAbsent(document.tenant(), tenant -> new ArrayDeque<>()).add(new Call(document, task));
         dispatch();
     }
@@ -128,7 +128,7 @@ final class ProjectionCalls {
     }
 
     /** Looks for calls that take too long. Called regularly. */
-    synchronized void check() {
+    public synchronized void check() {
         for (Call call : running) {
             if (call.thread == null) {
                 continue;
@@ -150,18 +150,18 @@ final class ProjectionCalls {
     }
 
     /** Returns the ids of the documents whose calls are slow. */
-    synchronized List<String> slow() {
+    public synchronized List<String> slow() {
         return running.stream().filter(call -> call.slow).map(call -> call.document.toString()).sorted().toList();
     }
 
     /** Starts no further calls, and returns whether the others have ended in time. */
-    boolean finish(long seconds) throws InterruptedException {
+    public boolean finish(long seconds) throws InterruptedException {
         workers.shutdown();
         return workers.awaitTermination(seconds, TimeUnit.SECONDS);
     }
 
     /** Interrupts the remaining calls. */
-    void abort() {
+    public void abort() {
         var unused = workers.shutdownNow();
     }
 }

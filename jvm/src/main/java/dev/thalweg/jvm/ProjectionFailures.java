@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when the failed calls of a projection are repeated, and what is logged about them. Thread-safe. */
-final class ProjectionFailures {
+public final class ProjectionFailures {
     private static final long FIRST_RETRY_MILLIS = 500;
     private static final long LAST_RETRY_MILLIS = 300_000;
     /* A failure is a problem once its repetitions have failed, too. */
@@ -22,7 +22,7 @@ final class ProjectionFailures {
     private static final long SUMMARY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** Writes a warning. */
-    interface Log {
+    public interface Log {
         void warn(String message, @Nullable Throwable failure);
     }
 
@@ -45,14 +45,14 @@ final class ProjectionFailures {
     private final Map<String, Streak> streaks = new HashMap<>();
 
     /** @param clock returns nanoseconds */
-    ProjectionFailures(String name, LongSupplier clock, Log log) {
+    public ProjectionFailures(String name, LongSupplier clock, Log log) {
         this.name = name;
         this.clock = clock;
         this.log = log;
     }
 
     /** Returns whether the call for an entry may be made now. The caller must make it then. */
-    synchronized boolean admit(Entry entry) {
+    public synchronized boolean admit(Entry entry) {
         Retry retry = retries.get(entry.key());
         // A new edit may have corrected what the handler could not read.
         if (retry == null || retry.mark() != entry.mark()) {
@@ -69,21 +69,21 @@ final class ProjectionFailures {
     }
 
     /** Notes that a handler has returned for a document. */
-    synchronized void succeeded(DocumentId document) {
+    public synchronized void succeeded(DocumentId document) {
         streaks.remove(document.tenant());
         retries.remove(document);
     }
 
     /** Notes that a document needs no repetition, which says nothing about the destination. */
-    synchronized void forget(DocumentId document) {
+    public synchronized void forget(DocumentId document) {
         retries.remove(document);
     }
 
-    synchronized void forgetAll() {
+    public synchronized void forgetAll() {
         retries.clear();
     }
 
-    synchronized void failed(Entry entry, Throwable failure) {
+    public synchronized void failed(Entry entry, Throwable failure) {
         long now = clock.getAsLong();
         Retry last = retries.get(entry.key());
         long delay = last == null ? FIRST_RETRY_MILLIS : Math.min(LAST_RETRY_MILLIS, 2 * last.delayMillis());
@@ -105,7 +105,7 @@ final class ProjectionFailures {
     }
 
     /** Logs one line for each cause that has been repeated for a minute. Called regularly. */
-    synchronized void summarize() {
+    public synchronized void summarize() {
         long now = clock.getAsLong();
         // The repetitions for a single document are up to five minutes apart.
         causes.values().removeIf(each -> each.count() == 0
@@ -121,7 +121,7 @@ final class ProjectionFailures {
     }
 
     /** Returns the ids of the documents whose calls have failed three times in a row, in alphabetical order. */
-    synchronized List<String> failing() {
+    public synchronized List<String> failing() {
         return retries.entrySet().stream().filter(retry -> retry.getValue().delayMillis() >= FAILING_DELAY_MILLIS)
                 .map(retry -> retry.getKey().toString()).sorted().toList();
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the responses to the replacement of a user. */
-final class ReplacementPages {
+public final class ReplacementPages {
     private static final int UNAVAILABLE = 503;
     private static final int UNREADABLE = 422;
 

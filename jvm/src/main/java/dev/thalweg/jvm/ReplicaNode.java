@@ -522,7 +522,7 @@ public final class ReplicaNode implements AutoCloseable {
         }
 
         @Override
-        void flush(Runnable done) {
+        public void flush(Runnable done) {
             Subscription timeout = strict.timers().schedule(CLOSE_MILLIS, done);
             flushing.accept(new Outcome<>() {
                 @Override
@@ -540,7 +540,7 @@ public final class ReplicaNode implements AutoCloseable {
         }
 
         @Override
-        void release() {
+        public void release() {
             closer.run();
         }
     }

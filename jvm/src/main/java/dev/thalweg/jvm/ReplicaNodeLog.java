@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Logs the problems of a node as warnings. One that repeats, such as a wrong secret, is logged once a minute. */
-final class ReplicaNodeLog {
+public final class ReplicaNodeLog {
     private static final System.Logger LOG = SafeLog.of(ReplicaNode.class);
     private static final double REPEAT_MILLIS = 60_000;
     private static final int MAX_PROBLEMS = 1000;
@@ -15,7 +15,7 @@ final class ReplicaNodeLog {
     private final Timers timers;
     private final Map<String, Double> logged = new HashMap<>();
 
-    ReplicaNodeLog(String node, Timers timers) {
+    public ReplicaNodeLog(String node, Timers timers) {
         this.node = node;
         this.timers = timers;
     }
@@ -25,7 +25,7 @@ final class ReplicaNodeLog {
      *
      * @param source the name or address of another node, or a journal stream
      */
-    void report(String source, String problem) {
+    public void report(String source, String problem) {
         // Each attempt to connect comes from another port.
         String key = source.replaceFirst(":[0-9]+$", "") + " " + problem;
         Double last = logged.get(key);

@@ -22,13 +22,14 @@ import org.jspecify.annotations.Nullable;
  * Describes in JSON what {@link TypeScriptSchema} declares, for pages that must not run a script of their backend. The
  * format is that of {@code specifications/document-element.md}.
  */
-final class SchemaDescription {
+public final class SchemaDescription {
     private final Map<String, JsonValue> types = new TreeMap<>();
     private final Set<String> visited = new HashSet<>();
 
     private SchemaDescription() {}
 
-    static JsonObject of(List<Declarations.Part> parts, int release, Function<Declarations.Part, String> className) {
+    public static JsonObject of(List<Declarations.Part> parts, int release,
+            Function<Declarations.Part, String> className) {
         SchemaDescription description = new SchemaDescription();
         CodecDescription codecs = new CodecDescription();
         JsonObject.Builder described = JsonObject.builder();

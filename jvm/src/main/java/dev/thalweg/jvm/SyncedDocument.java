@@ -299,7 +299,7 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
     }
 
     @Override
-    void release() {
+    public void release() {
         session.dispose(Failure.permanent(0, name() + " was closed"));
         if (stored != null) {
             stored.close(() -> {});

@@ -15,12 +15,12 @@ public final class Tables {
     private final TableEditor editor;
     private final UnaryOperator<String> authors;
 
-    Tables(TableEditor editor) {
+    public Tables(TableEditor editor) {
         this(editor, agent -> agent);
     }
 
     /** @param authors returns the author for whom an agent writes */
-    Tables(TableEditor editor, UnaryOperator<String> authors) {
+    public Tables(TableEditor editor, UnaryOperator<String> authors) {
         this.editor = editor;
         this.authors = authors;
     }

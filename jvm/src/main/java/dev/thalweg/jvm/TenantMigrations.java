@@ -10,7 +10,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** One pass of a {@link Migration} over all tenants, some at a time. Each tenant has its own stored progress. */
-final class TenantMigrations {
+public final class TenantMigrations {
     private static final int AT_A_TIME = 4;
 
     private final Migration<?> migration;
@@ -19,14 +19,14 @@ final class TenantMigrations {
     private final Map<String, MigrationProgress> progress = new ConcurrentHashMap<>();
 
     /** @param result ends the pass if it is completed or cancelled */
-    TenantMigrations(Migration<?> migration, AllTenants tenants, CompletableFuture<MigrationProgress> result) {
+    public TenantMigrations(Migration<?> migration, AllTenants tenants, CompletableFuture<MigrationProgress> result) {
         this.migration = migration;
         this.tenants = tenants;
         this.result = result;
     }
 
     /** Returns the result. */
-    CompletableFuture<MigrationProgress> start() {
+    public CompletableFuture<MigrationProgress> start() {
         Thread.ofVirtual().name("thalweg-migration-" + migration.name()).start(this::run);
         return result;
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes the JavaScript codecs of typed maps and cells. What these cannot describe is any JSON value. */
-final class TypeScriptCodecs {
+public final class TypeScriptCodecs {
     private static final String ANY = "Codec.json()";
     private static final Map<Codec<?>, String> BASIC = Map.of(Codecs.STRING, "Codec.string()", Codecs.NUMBER,
             "Codec.number()", Codecs.BOOL, "Codec.bool()");
@@ -22,12 +22,12 @@ final class TypeScriptCodecs {
     private final TypeScriptSource source;
     private final Map<Class<?>, String> records = new HashMap<>();
 
-    TypeScriptCodecs(TypeScriptSource source) {
+    public TypeScriptCodecs(TypeScriptSource source) {
         this.source = source;
     }
 
     /** Returns the expression for a codec, and declares what it needs. */
-    String of(Codec<?> codec) {
+    public String of(Codec<?> codec) {
         source.imported("Codec");
         return codec instanceof DerivedCodec<?> derived ? of(derived.shape()) : BASIC.getOrDefault(codec, ANY);
     }

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The imports, names and declarations of a generated TypeScript module. */
-final class TypeScriptSource {
+public final class TypeScriptSource {
     private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_$][A-Za-z0-9_$]*");
     /* What a module can import, which is not known yet when it names a type. */
     private static final Pattern IMPORTABLE = Pattern.compile("Shared(Map|Directory|Cell|Counter|Claims|PnCounter"
@@ -53,7 +53,7 @@ final class TypeScriptSource {
      * @param typed   false for JavaScript
      * @param exports false for the body of a {@link #function}
      */
-    TypeScriptSource(boolean formats, boolean typed, boolean exports) {
+    public TypeScriptSource(boolean formats, boolean typed, boolean exports) {
         this.exports = exports;
         this.formats = formats;
         this.typed = typed;
@@ -65,12 +65,12 @@ final class TypeScriptSource {
     }
 
     /** Returns the beginning of a declaration that a module exports. */
-    String exported(String keyword) {
+    public String exported(String keyword) {
         return (exports ? "export " : "") + keyword + " ";
     }
 
     /** Imports a value, and returns its name. */
-    String imported(String name) {
+    public String imported(String name) {
         imports.add(name);
         return name;
     }
@@ -138,7 +138,7 @@ final class TypeScriptSource {
         return List.<Object>of((Object[]) type.getEnumConstants()).stream().map(stored).map(JsonValue::toJson).toList();
     }
 
-    void declare(String declaration) {
+    public void declare(String declaration) {
         declarations.add(declaration);
     }
 
@@ -147,25 +147,25 @@ final class TypeScriptSource {
     }
 
     /** Returns a name as the key of an object literal. */
-    static String property(String name) {
+    public static String property(String name) {
         // Unless it is computed, this key sets the prototype.
         return name.equals("__proto__") ? "[\"__proto__\"]" : IDENTIFIER.matcher(name).matches() ? name : quoted(name);
     }
 
     /** Returns an object literal with one member on each line, so that changes are easy to review. */
-    static String block(List<String> members) {
+    public static String block(List<String> members) {
         return members.isEmpty() ? "{}"
                 : members.stream().map(member -> "    " + member + ",\n").collect(Collectors.joining("", "{\n", "}"));
     }
 
     /** Returns a function whose argument has the imports. */
-    String function(String result) {
+    public String function(String result) {
         return "({ " + String.join(", ", imports) + " }) => {\n" + String.join("\n", declarations) + "\nreturn "
                 + result
                 + ";\n}";
     }
 
-    String text(String module) {
+    public String text(String module) {
         return "// Generated from a DocumentType by dev.thalweg.jvm.TypeScriptSchema. Do not edit.\nimport "
                 + block(List.copyOf(imports)) + " from " + quoted(module) + ";\n\n" + String.join("\n\n", declarations)
                 + "\n";

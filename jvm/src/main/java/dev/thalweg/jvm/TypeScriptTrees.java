@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * SchemaFactory's methods and refer to others through functions. An unnamed array or map needs the names of its
  * elements at once, so in a cycle it becomes a class with the name that it would have got.
  */
-final class TypeScriptTrees {
+public final class TypeScriptTrees {
     private final TypeScriptSource source;
     private final Map<String, NodeSchema> nodes = new HashMap<>();
     /* By stored name. */
@@ -35,7 +35,7 @@ final class TypeScriptTrees {
     /* By the expression for the scope. */
     private final Map<String, String> factories = new HashMap<>();
 
-    TypeScriptTrees(TypeScriptSource source) {
+    public TypeScriptTrees(TypeScriptSource source) {
         this.source = source;
     }
 
@@ -44,7 +44,7 @@ final class TypeScriptTrees {
      *
      * @throws IllegalArgumentException if an earlier tree has another type with one of its names
      */
-    String root(TreeType<?> type) {
+    public String root(TreeType<?> type) {
         type.schema().nodes().forEach((name, node) -> {
             if (!nodes.computeIfAbsent(name, absent -> node).equals(node)) {
                 throw new IllegalArgumentException("two trees have different types with the name " + name);
@@ -54,7 +54,7 @@ final class TypeScriptTrees {
     }
 
     /** Returns the expression for content of a type that {@link #root} has declared. */
-    String value(TreeType<?> declared, TreeContent content) {
+    public String value(TreeType<?> declared, TreeContent content) {
         return switch (content) {
             case TreeContent.Json leaf -> leaf.value().toJson();
             case TreeContent.Elements array -> {

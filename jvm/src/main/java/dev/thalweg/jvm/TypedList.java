@@ -24,7 +24,7 @@ public final class TypedList<E> {
     private final ListEditor editor;
     private final Codec<E> codec;
 
-    TypedList(ListEditor editor, Codec<E> codec) {
+    public TypedList(ListEditor editor, Codec<E> codec) {
         this.editor = editor;
         this.codec = codec;
     }

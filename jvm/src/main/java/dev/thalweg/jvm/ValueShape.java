@@ -21,7 +21,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON form of a type in {@link RecordCodecs}. Unlike a codec, it also knows the position when it encodes. */
-sealed interface ValueShape {
+public sealed interface ValueShape {
     /**
      * Returns the JSON form.
      *
@@ -160,19 +160,19 @@ sealed interface ValueShape {
         }
 
         /** Returns a shape to which the caller adds one shape for each of its fields. */
-        static <R> OfRecord<R> withoutComponents(Class<R> type) {
+        public static <R> OfRecord<R> withoutComponents(Class<R> type) {
             return new OfRecord<>(type);
         }
 
-        Class<R> type() {
+        public Class<R> type() {
             return type;
         }
 
-        List<RecordField> fields() {
+        public List<RecordField> fields() {
             return record.fields();
         }
 
-        ValueShape component(int index) {
+        public ValueShape component(int index) {
             return components.get(index);
         }
 
@@ -186,7 +186,7 @@ sealed interface ValueShape {
             return record.get(type.cast(value), index);
         }
 
-        void add(ValueShape component) {
+        public void add(ValueShape component) {
             components.add(component);
         }
 
@@ -233,7 +233,7 @@ sealed interface ValueShape {
 
     /** A sealed interface, as an object with the name of its record. */
     record OfSealed(Map<String, OfRecord<?>> variants) implements ValueShape {
-        static final String TAG = "type";
+        public static final String TAG = "type";
 
         @Override
         public JsonValue encodePresent(Object value, String what, int depth) {

@@ -16,37 +16,37 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A minimal WebSocket server (RFC 6455) that handles one connection after another as specified by the test. */
-final class EchoServer implements AutoCloseable {
-    static final int TEXT = 1;
-    static final int BINARY = 2;
-    static final int CLOSE = 8;
-    static final int PING = 9;
-    static final int PONG = 10;
+public final class EchoServer implements AutoCloseable {
+    public static final int TEXT = 1;
+    public static final int BINARY = 2;
+    public static final int CLOSE = 8;
+    public static final int PING = 9;
+    public static final int PONG = 10;
 
-    final List<Frame> received = new CopyOnWriteArrayList<>();
+    public final List<Frame> received = new CopyOnWriteArrayList<>();
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Behaviour behaviour;
 
     /** Handles a received frame. */
     @FunctionalInterface
-    interface Behaviour {
+    public interface Behaviour {
         void on(Frame frame, Peer peer) throws IOException;
     }
 
-    record Frame(int opcode, byte[] payload) {
-        String text() {
+    public record Frame(int opcode, byte[] payload) {
+        public String text() {
             return new String(payload, StandardCharsets.UTF_8);
         }
     }
 
-    EchoServer(Behaviour behaviour) throws IOException {
+    public EchoServer(Behaviour behaviour) throws IOException {
         this.behaviour = behaviour;
         Thread thread = new Thread(this::accept, "echo-server");
         thread.setDaemon(true);
         thread.start();
     }
 
-    String url() {
+    public String url() {
         return "ws://127.0.0.1:" + server.getLocalPort() + "/socket";
     }
 
@@ -124,19 +124,19 @@ final class EchoServer implements AutoCloseable {
     }
 
     /** Writes frames to the client. */
-    static final class Peer {
+    public static final class Peer {
         private final Socket socket;
 
         Peer(Socket socket) {
             this.socket = socket;
         }
 
-        void text(String text) throws IOException {
+        public void text(String text) throws IOException {
             send(true, TEXT, text.getBytes(StandardCharsets.UTF_8));
         }
 
         /** Sends a message in frames of {@code size} bytes, which may split a character. */
-        void parts(String text, int size) throws IOException {
+        public void parts(String text, int size) throws IOException {
             byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             for (int from = 0; from < bytes.length; from += size) {
                 int to = Math.min(bytes.length, from + size);
@@ -144,7 +144,7 @@ final class EchoServer implements AutoCloseable {
             }
         }
 
-        void send(boolean last, int opcode, byte[] payload) throws IOException {
+        public void send(boolean last, int opcode, byte[] payload) throws IOException {
             OutputStream out = socket.getOutputStream();
             byte[] frame = new byte[payload.length + (payload.length < 126 ? 2 : payload.length < 65536 ? 4 : 10)];
             frame[0] = (byte) ((last ? 128 : 0) | opcode);
@@ -165,7 +165,7 @@ final class EchoServer implements AutoCloseable {
             out.flush();
         }
 
-        void cut() throws IOException {
+        public void cut() throws IOException {
             socket.setSoLinger(true, 0);
             socket.close();
         }

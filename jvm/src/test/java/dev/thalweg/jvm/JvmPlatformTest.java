@@ -201,12 +201,12 @@ class JvmPlatformTest {
         ClientThread thread = new ClientThread();
         Shared<String> shared = new AbstractShared<>(thread, "value", "", () -> {}) {
             @Override
-            void flush(Runnable done) {
+            public void flush(Runnable done) {
                 done.run();
             }
 
             @Override
-            void release() {}
+            public void release() {}
         };
         thread.close();
         CompletableFuture<String> answer = shared.ask((value, result) -> result.succeeded(value));

@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records the events of a socket and their threads. */
-final class SocketRecorder implements TextSocket.Listener {
-    final List<String> events = new CopyOnWriteArrayList<>();
-    final Set<String> threads = new ConcurrentSkipListSet<>();
+public final class SocketRecorder implements TextSocket.Listener {
+    public final List<String> events = new CopyOnWriteArrayList<>();
+    public final Set<String> threads = new ConcurrentSkipListSet<>();
 
     @Override
     public void opened() {

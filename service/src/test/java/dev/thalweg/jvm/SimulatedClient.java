@@ -87,17 +87,17 @@ public final class SimulatedClient implements AutoCloseable {
         }
 
         @Override
-        void execute(Runnable task) {
+        public void execute(Runnable task) {
             timers.schedule(0, task);
         }
 
         @Override
-        boolean inside() {
+        public boolean inside() {
             return inside.getAsBoolean();
         }
 
         @Override
-        void beforeWaiting(Future<?> future) {
+        public void beforeWaiting(Future<?> future) {
             super.beforeWaiting(future);
             wait.accept(future::isDone);
         }

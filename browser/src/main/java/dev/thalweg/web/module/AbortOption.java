@@ -7,7 +7,7 @@ import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /** The option {@code signal} of methods that wait: an {@code AbortSignal}. */
-final class AbortOption {
+public final class AbortOption {
     private final JSObject signal;
     private final @Nullable JSObject listener;
 
@@ -22,7 +22,7 @@ final class AbortOption {
      * @param options of the method, or {@code undefined}
      * @param aborted receives the reason when the signal is aborted, immediately if it already is
      */
-    AbortOption(JSObject options, Consumer<JSObject> aborted) {
+    public AbortOption(JSObject options, Consumer<JSObject> aborted) {
         signal = Js.member(options, "signal");
         if (Js.missing(signal)) {
             listener = null;
@@ -33,18 +33,18 @@ final class AbortOption {
     }
 
     /** Whether the signal was aborted. */
-    boolean isAborted() {
+    public boolean isAborted() {
         return listener != null && isAborted(signal);
     }
 
     /** Whether the options of a method have a signal that was aborted. */
-    static boolean aborted(JSObject options) {
+    public static boolean aborted(JSObject options) {
         JSObject signal = Js.member(options, "signal");
         return !Js.missing(signal) && isAborted(signal);
     }
 
     /** Stops listening, because the method has a result. */
-    void end() {
+    public void end() {
         if (listener != null) {
             remove(signal, listener);
         }

@@ -5,7 +5,7 @@ import org.teavm.jso.JSObject;
 import org.teavm.jso.typedarrays.Int8Array;
 
 /** Copies bytes between JavaScript and Java. */
-final class Bytes {
+public final class Bytes {
     private Bytes() {}
 
     /**
@@ -13,7 +13,7 @@ final class Bytes {
      *
      * @throws IllegalArgumentException if the value is something else
      */
-    static byte[] in(JSObject value, String what) {
+    public static byte[] in(JSObject value, String what) {
         if (!isBytes(value)) {
             throw new IllegalArgumentException(what + " must be a Uint8Array");
         }
@@ -21,7 +21,7 @@ final class Bytes {
     }
 
     /** Returns a new {@code Uint8Array}. */
-    static JSObject out(byte[] bytes) {
+    public static JSObject out(byte[] bytes) {
         return unsigned(Int8Array.copyFromJavaArray(bytes));
     }
 

@@ -17,7 +17,7 @@ import org.teavm.jso.browser.TimerHandler;
 
 /** Refuses the tokens of another user while a document has a store or unsent work, as if the login had expired. */
 /* The tabs of a browser share their cookies, so a login in one tab changes the tokens of all. */
-final class ClientUser {
+public final class ClientUser {
     static final String CHANGING = "changingUserIds";
 
     /* Stands for the predecessor of a user if the client has had no token before. No id is empty. */
@@ -57,8 +57,7 @@ final class ClientUser {
     }
 
     /** Returns the id of the only user whose tokens are accepted for a store, or null if there is none. */
-    @Nullable
-    String owner(String tenant, String store) {
+    public @Nullable String owner(String tenant, String store) {
         return owner(storeUsers.get(key(tenant, store)));
     }
 
@@ -159,7 +158,7 @@ final class ClientUser {
     }
 
     /** Returns an outcome that lets all clients accept any user for a store when that has been cleared. */
-    static Outcome<Boolean> clearing(String store, Outcome<Boolean> outcome) {
+    public static Outcome<Boolean> clearing(String store, Outcome<Boolean> outcome) {
         return Outcome.then(outcome, done -> {
             clearings(store, 1);
             outcome.succeeded(done);

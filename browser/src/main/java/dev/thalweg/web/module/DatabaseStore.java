@@ -97,7 +97,7 @@ public final class DatabaseStore extends DeviceStore {
     }
 
     /** Returns the start of a store's keys in the local storage, and of the names of its locks. */
-    static String prefix(String name) {
+    public static String prefix(String name) {
         return "thalweg/" + name.length() + "/" + name + "/";
     }
 
@@ -108,7 +108,7 @@ public final class DatabaseStore extends DeviceStore {
     }
 
     /** Keeps a text up to date with other pages, and saves its edits when this page ends. */
-    void watch(StoredDocument<?> opened) {
+    public void watch(StoredDocument<?> opened) {
         text = opened;
         textOnPageEvent = () -> {
             if (ending) {
@@ -121,7 +121,7 @@ public final class DatabaseStore extends DeviceStore {
     }
 
     /** Call this method after each edit. */
-    void edited() {
+    public void edited() {
         StoredDocument<?> edited = (StoredDocument<?>) text;
         byte[] record = ending && edited != null ? edited.unstored() : null;
         if (edited != null && record != null) {
@@ -276,7 +276,7 @@ public final class DatabaseStore extends DeviceStore {
     }
 
     /** Deletes all documents, and the database if it has nothing else. */
-    void clear(boolean force, Outcome<Boolean> outcome) {
+    public void clear(boolean force, Outcome<Boolean> outcome) {
         Outcome<Boolean> clear = Outcome.then(outcome, allowed -> {
             String[] keys = keys(prefix);
             if (!force && keys.length > 0) {
@@ -318,7 +318,7 @@ public final class DatabaseStore extends DeviceStore {
     private static native void findLock(String prefix, Found found);
 
     /** Closes the connection after the current writes. */
-    void close() {
+    public void close() {
         text = null;
         database.close();
         channel.close();

@@ -20,7 +20,7 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
 /** The user of one opening of a document: provides the tokens, and decides which work on the device is this user's. */
-final class DocumentUser implements TokenProvider, StoreUser {
+public final class DocumentUser implements TokenProvider, StoreUser {
     /** The member of a recorded owner who is known to be no guest. */
     static final String FIXED = "$fixed";
 

@@ -15,7 +15,7 @@ import org.teavm.jso.JSObject;
  * An exception that leaves an exported method reaches JavaScript as an instance of an error class that TeaVM generates.
  * The code is a getter of that class, so that exported methods need not translate their exceptions.
  */
-final class Errors {
+public final class Errors {
     private static boolean installed;
 
     private Errors() {}
@@ -33,7 +33,7 @@ final class Errors {
     /**
      * Defines the {@code code} of this module's errors. Every entry point calls this before anything that can throw.
      */
-    static void install() {
+    public static void install() {
         if (!installed) {
             installed = true;
             define(() -> {
@@ -43,12 +43,12 @@ final class Errors {
     }
 
     /** Returns the error with which a promise is rejected. */
-    static JSObject of(Failure failure) {
+    public static JSObject of(Failure failure) {
         return service(failure.message(), failure.code(), failure.retryable(), failure.retryAfterMillis());
     }
 
     /** Returns the value that JavaScript code threw, or the error of a Java exception. */
-    static JSObject of(RuntimeException thrown) {
+    public static JSObject of(RuntimeException thrown) {
         return JSExceptions.getJSException(thrown);
     }
 
@@ -57,7 +57,7 @@ final class Errors {
     }
 
     /** Returns the {@code code} of the error for an exception. */
-    static String code(Throwable thrown) {
+    public static String code(Throwable thrown) {
         if (thrown instanceof IllegalArgumentException) {
             return "argument";
         }

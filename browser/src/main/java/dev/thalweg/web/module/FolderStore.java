@@ -17,7 +17,7 @@ import org.teavm.jso.JSObject;
  * The part of a folder of Node.js that is in one file: the texts of all tenants that have one name. The function
  * {@code openFile} of {@code thalweg-local.js} provides the file, and the same object while anyone has it open.
  */
-final class FolderStore extends DeviceStore {
+public final class FolderStore extends DeviceStore {
     private static final String MEMBER = "store";
     /* The stores of this program. The modules of the package are separate programs, which share the files. */
     private static final JSObject OWN = weakSet();
@@ -52,7 +52,7 @@ final class FolderStore extends DeviceStore {
     }
 
     /** Provides the store of an open file. */
-    static void of(JSObject file, Outcome<FolderStore> outcome) {
+    public static void of(JSObject file, Outcome<FolderStore> outcome) {
         if (has(OWN, file)) {
             outcome.succeeded((FolderStore) Js.javaMember(file, MEMBER));
             return;
@@ -89,7 +89,7 @@ final class FolderStore extends DeviceStore {
      *
      * @param onlyChecks whether to do no more than {@link #requireSent}
      */
-    static void clear(JSObject file, boolean onlyChecks, Outcome<Boolean> outcome) {
+    public static void clear(JSObject file, boolean onlyChecks, Outcome<Boolean> outcome) {
         if (Js.missing(Js.member(file, MEMBER))) {
             of(file, Outcome.then(outcome, store -> clear(file, onlyChecks, outcome)));
             return;
@@ -135,8 +135,7 @@ final class FolderStore extends DeviceStore {
     private static native void clear(JSObject file, boolean onlyChecks, Finished finished);
 
     /** Returns the failure that describes damage to the file, once. */
-    @Nullable
-    Failure takeDamage() {
+    public @Nullable Failure takeDamage() {
         Failure found = damage;
         damage = null;
         return found;
@@ -154,7 +153,7 @@ final class FolderStore extends DeviceStore {
     }
 
     /** Calls a function that returns a promise. */
-    static void call(JSObject function, JSObject first, JSObject second, Outcome<JSObject> outcome) {
+    public static void call(JSObject function, JSObject first, JSObject second, Outcome<JSObject> outcome) {
         call(function, first, second, outcome::succeeded, message -> outcome.failed(Failure.permanent(0, message)));
     }
 

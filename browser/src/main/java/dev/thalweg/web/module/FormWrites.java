@@ -10,21 +10,21 @@ import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /** Lets {@code thalweg/forms} mark its writes; see {@code asFormWrite} in {@code hooks.ts}. */
-final class FormWrites {
+public final class FormWrites {
     @JSFunctor
-    interface Hook extends JSObject {
+    public interface Hook extends JSObject {
         boolean mark(JSObject self, boolean marked);
     }
 
     private FormWrites() {}
 
     /** Gives an object the hook for the edits of a data structure. */
-    static void offer(Object owner, SharedObject<?, ?> structure) {
+    public static void offer(Object owner, SharedObject<?, ?> structure) {
         define(owner, (self, marked) -> mark(structure, marked));
     }
 
     /** Sets whether the following edits of a data structure are those of a form, and returns the previous setting. */
-    static boolean mark(@Nullable SharedObject<?, ?> structure, boolean marked) {
+    public static boolean mark(@Nullable SharedObject<?, ?> structure, boolean marked) {
         return structure != null
                 && ChannelDriver.mark(structure, marked ? Marks.OF_FORM : JsonObject.EMPTY).has(Marks.FORM);
     }
@@ -32,5 +32,5 @@ final class FormWrites {
     @JSBody(params = {"owner", "hook"}, script = """
             Object.defineProperty(owner, Symbol['for']('thalweg.formWrite'),
               { configurable: true, value: function(marked) { return hook(this, marked); } });""")
-    static native void define(Object owner, Hook hook);
+    public static native void define(Object owner, Hook hook);
 }

@@ -27,7 +27,7 @@ import org.teavm.jso.core.JSUndefined;
  * <p>Methods that convert an argument throw an {@link IllegalArgumentException} if it has another type. Their parameter
  * {@code what} is the argument's name in the message.
  */
-final class Js {
+public final class Js {
     private static final int OTHER = 0;
     private static final int STRING = 1;
     private static final int NUMBER = 2;
@@ -38,7 +38,7 @@ final class Js {
     private Js() {}
 
     /** Converts a value to JavaScript, null to {@code undefined}. */
-    static JSObject out(@Nullable JsonValue value) {
+    public static JSObject out(@Nullable JsonValue value) {
         return switch (value) {
             case null -> undefined();
             case JsonString string -> JSString.valueOf(string.value());
@@ -61,17 +61,17 @@ final class Js {
     private static native JSObject handle(String type, String url);
 
     /** Converts a string to JavaScript, null to {@code undefined}. */
-    static JSObject out(@Nullable String text) {
+    public static JSObject out(@Nullable String text) {
         return text == null ? undefined() : JSString.valueOf(text);
     }
 
     /** Returns a new JavaScript array of strings. */
-    static JSObject out(List<String> texts) {
+    public static JSObject out(List<String> texts) {
         return parse(JsonArray.ofStrings(texts).toJson());
     }
 
     /** Returns a new JavaScript array. */
-    static JSObject array(List<JsonValue> values) {
+    public static JSObject array(List<JsonValue> values) {
         return parse(new JsonArray(values).toJson());
     }
 
@@ -80,7 +80,7 @@ final class Js {
      *
      * @param visit passes each entry to its argument
      */
-    static JSObject entries(Consumer<BiConsumer<String, JsonValue>> visit) {
+    public static JSObject entries(Consumer<BiConsumer<String, JsonValue>> visit) {
         List<JsonValue> pairs = new ArrayList<>();
         visit.accept((key, value) -> pairs.add(JsonArray.of(JsonValue.of(key), value)));
         return array(pairs);
@@ -91,7 +91,7 @@ final class Js {
      *
      * @throws IllegalArgumentException if it has no JSON representation
      */
-    static JsonValue value(JSObject value, String what) {
+    public static JsonValue value(JSObject value, String what) {
         switch (kind(value)) {
             case STRING -> {
                 return JsonValue.of(((JSString) value).stringValue());
@@ -114,7 +114,7 @@ final class Js {
     }
 
     /** Converts a string from JavaScript. */
-    static String text(JSObject value, String what) {
+    public static String text(JSObject value, String what) {
         if (kind(value) != STRING) {
             throw unfit(value, what, "a string");
         }
@@ -122,12 +122,12 @@ final class Js {
     }
 
     /** Converts an optional string from JavaScript, {@code undefined} and null to null. */
-    static @Nullable String optionalText(JSObject value, String what) {
+    public static @Nullable String optionalText(JSObject value, String what) {
         return missing(value) ? null : text(value, what);
     }
 
     /** Converts a number from JavaScript. */
-    static double number(JSObject value, String what) {
+    public static double number(JSObject value, String what) {
         if (kind(value) != NUMBER) {
             throw unfit(value, what, "a number");
         }
@@ -135,12 +135,12 @@ final class Js {
     }
 
     /** Converts a safe integer from JavaScript: its absolute value is at most 2^53 - 1. */
-    static long whole(JSObject value, String what) {
+    public static long whole(JSObject value, String what) {
         return (long) safeInteger(value, what);
     }
 
     /** Converts a 32-bit integer from JavaScript. */
-    static int integer(JSObject value, String what) {
+    public static int integer(JSObject value, String what) {
         double number = safeInteger(value, what);
         if (number != (int) number) {
             throw unfit(value, what, "an integer of 32 bits");
@@ -149,7 +149,7 @@ final class Js {
     }
 
     /** Like {@link #whole}, without a {@code long}, which TeaVM's JavaScript represents as an object. */
-    static double safeInteger(JSObject value, String what) {
+    public static double safeInteger(JSObject value, String what) {
         double number = number(value, what);
         if (number != Math.floor(number) || Math.abs(number) > MAX_SAFE) {
             throw unfit(value, what, "a safe integer");
@@ -158,7 +158,7 @@ final class Js {
     }
 
     /** Converts an array of strings from JavaScript. */
-    static List<String> texts(JSObject value, String what) {
+    public static List<String> texts(JSObject value, String what) {
         try {
             return value(value, what) instanceof JsonArray array ? array.strings() : refused(value, what);
         } catch (ProtocolException e) {
@@ -167,7 +167,7 @@ final class Js {
     }
 
     /** Returns the argument if it is a function. */
-    static JSObject function(JSObject value, String what) {
+    public static JSObject function(JSObject value, String what) {
         if (!callable(value)) {
             throw unfit(value, what, "a function");
         }
@@ -176,46 +176,46 @@ final class Js {
 
     /** Whether an optional argument is missing: {@code undefined} or null. */
     @JSBody(params = "value", script = "return value === undefined || value === null;")
-    static native boolean missing(JSObject value);
+    public static native boolean missing(JSObject value);
 
     /** Whether a value is {@code undefined}. */
     @JSBody(params = "value", script = "return value === undefined;")
-    static native boolean absent(JSObject value);
+    public static native boolean absent(JSObject value);
 
     /** Returns a member of an object, {@code undefined} if the object or the member is missing. */
     @JSBody(params = {"object", "name"}, script = "return object === undefined || object === null "
             + "? undefined : object[name];")
-    static native JSObject member(JSObject object, String name);
+    public static native JSObject member(JSObject object, String name);
 
     /** Returns a member of an object that may be an instance of an exported Java class. */
     @JSBody(params = {"object", "name"}, script = "return object[name];")
-    static native Object javaMember(JSObject object, String name);
+    public static native Object javaMember(JSObject object, String name);
 
     /** Defines a member of a plain object. */
     @JSBody(params = {"object", "name", "value"}, script = "Object.defineProperty(object, name, "
             + "{ value: value, enumerable: true, configurable: true, writable: true });")
-    static native void define(JSObject object, String name, Object value);
+    public static native void define(JSObject object, String name, Object value);
 
     /** Returns the names of an object's own members. */
     @JSBody(params = "object", script = "return Object.keys(object);")
-    static native String[] names(JSObject object);
+    public static native String[] names(JSObject object);
 
     /** Returns the length of an array, or -1 for another value. */
     @JSBody(params = "value", script = "return Array.isArray(value) ? value.length : -1;")
-    static native int length(JSObject value);
+    public static native int length(JSObject value);
 
     @JSBody(params = {"array", "index"}, script = "return array[index];")
-    static native JSObject element(JSObject array, int index);
+    public static native JSObject element(JSObject array, int index);
 
     /** Returns a new plain object. */
     @JSBody(script = "return {};")
-    static native JSObject object();
+    public static native JSObject object();
 
     /** Whether a value is a promise or has a {@code then} method. */
     @JSBody(params = "value", script = "return value !== undefined && value !== null && typeof value.then === 'function';")
-    static native boolean thenable(@Nullable JSObject value);
+    public static native boolean thenable(@Nullable JSObject value);
 
-    static JSObject undefined() {
+    public static JSObject undefined() {
         return JSUndefined.instance();
     }
 
@@ -289,5 +289,5 @@ final class Js {
             var text = typeof value === 'string' ? JSON.stringify(value)
                 : typeof value === 'number' || value === undefined || value === null ? String(value) : typeof value;
             return text.length > 80 ? text.slice(0, 80) + '…' : text;""")
-    static native String shown(JSObject value);
+    public static native String shown(JSObject value);
 }

@@ -56,7 +56,7 @@ public final class JsCell extends JsChannel<CellEvent> {
     }
 
     @Override
-    JsonObject describe(CellEvent event) {
+    public JsonObject describe(CellEvent event) {
         return switch (event) {
             case CellEvent.ValueChanged changed -> Plain.event("valueChanged", event).put("value", changed.value())
                     .build();

@@ -22,22 +22,21 @@ public abstract class JsChannel<E extends ChannelEvent> {
     private final SharedObject<?, E> object;
     private final JsListeners listeners = new JsListeners();
 
-    JsChannel(JsContainer container, SharedObject<?, E> object) {
+    public JsChannel(JsContainer container, SharedObject<?, E> object) {
         this.container = container;
         this.object = object;
     }
 
     /** Converts an event to a plain JavaScript object. */
-    abstract JsonObject describe(E event);
+    public abstract JsonObject describe(E event);
 
     /** Returns the data structure that this object wraps. */
-    SharedObject<?, E> object() {
+    public SharedObject<?, E> object() {
         return object;
     }
 
     /** Starts to record edits for an undo that covers the whole document, or returns null if they cannot be undone. */
-    @Nullable
-    Subscription trackInDocument(UndoRedoStackManager manager) {
+    public @Nullable Subscription trackInDocument(UndoRedoStackManager manager) {
         return Structures.track(manager, object);
     }
 

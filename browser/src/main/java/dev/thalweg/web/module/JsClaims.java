@@ -87,7 +87,7 @@ public final class JsClaims extends JsChannel<ClaimsEvent> {
     }
 
     @Override
-    JsonObject describe(ClaimsEvent event) {
+    public JsonObject describe(ClaimsEvent event) {
         return switch (event) {
             case ClaimsEvent.Claimed claimed -> Plain.event("claimed", event).put("key", claimed.key())
                     .put("value", claimed.value()).put("previousValue", claimed.previous()).build();

@@ -44,7 +44,7 @@ public final class JsClient {
     private static final int MAX_VERSIONS = 100;
     private static final String POINT = "sequenceNumber";
 
-    final ClientUser user;
+    public final ClientUser user;
     /** Null unless the client has a database. */
     final @Nullable StoredSenders senders;
     private final Platform platform;
@@ -297,7 +297,7 @@ public final class JsClient {
     }
 
     /** See {@link FullModule#duplicate}. It is no method in JavaScript, so that the smaller module lacks its code. */
-    JSPromise<Object> duplicate(JSObject id, JSObject schema, JSObject options) {
+    public JSPromise<Object> duplicate(JSObject id, JSObject schema, JSObject options) {
         JSObject thrown = Js.object();
         return orThrown(thrown, JsPromises.<JsonObject>start(options, outcome -> {
             Structures.Schema wanted = new Opening(schema, options).schema;
@@ -521,7 +521,7 @@ public final class JsClient {
     }
 
     /** Returns the user of a store, or {@link StoreUser#ANY} if that is not known yet. */
-    StoreUser knownUser(String tenant, String store) {
+    public StoreUser knownUser(String tenant, String store) {
         DocumentUser known = new DocumentUser(user, store, new TokenProvider.Request(tenant, "", false),
                 Js.undefined());
         return known.id() == null ? StoreUser.ANY : known;
@@ -567,5 +567,5 @@ public final class JsClient {
     private static native void call(JSObject initialize, JSObject objects);
 
     @JSBody(params = "value", script = "return !!value;")
-    static native boolean truthy(JSObject value);
+    public static native boolean truthy(JSObject value);
 }

@@ -20,7 +20,7 @@ import org.teavm.jso.core.JSArray;
 
 /** The JavaScript class {@code CollaborativeText}, for both kinds of text. */
 @JSClass(name = "CollaborativeText")
-final class JsCollaborativeText {
+public final class JsCollaborativeText {
     private final CollaborativeText text;
     private final JsListeners listeners = new JsListeners();
     /* The open undo managers, which events name as their origin. */
@@ -45,7 +45,7 @@ final class JsCollaborativeText {
         }
     }
 
-    JsCollaborativeText(CollaborativeText text) {
+    public JsCollaborativeText(CollaborativeText text) {
         this.text = text;
     }
 
@@ -134,7 +134,7 @@ final class JsCollaborativeText {
     }
 
     /** Returns the edits of a change in the same form. */
-    static JSObject out(RichChange change) {
+    public static JSObject out(RichChange change) {
         JSArray<JSObject> array = new JSArray<>();
         for (RichChange.Edit edit : change.edits()) {
             array.push(switch (edit) {

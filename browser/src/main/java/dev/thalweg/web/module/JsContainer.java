@@ -39,11 +39,10 @@ public class JsContainer {
     static final double CLOSE_MILLIS = 5_000;
     private static final String CHANGED = "changed";
 
-    final PendingWrites writes;
+    public final PendingWrites writes;
     final UnsentWork unsent;
-    final RunningUploads uploads = new RunningUploads();
-    @Nullable
-    JsStore store;
+    public final RunningUploads uploads = new RunningUploads();
+    public @Nullable JsStore store;
     /** Null if the container only shows returned work. */
     @Nullable
     JsClient client;
@@ -108,7 +107,7 @@ public class JsContainer {
         TypingInterval.apply(container, millis);
     }
 
-    Container container() {
+    public Container container() {
         return container;
     }
 

@@ -42,7 +42,7 @@ public final class JsCounter extends JsChannel<CounterEvent> {
     }
 
     @Override
-    JsonObject describe(CounterEvent event) {
+    public JsonObject describe(CounterEvent event) {
         return switch (event) {
             case CounterEvent.Incremented incremented -> Plain.event("incremented", event)
                     .put("incrementAmount", incremented.amount()).put("newValue", incremented.newValue()).build();

@@ -22,7 +22,7 @@ import org.teavm.jso.core.JSPromise;
 @JSClass(name = "Draft")
 public final class JsDraft extends JsContainer {
     /** The start of the names of the locks that edited drafts and uploads hold, after the prefix of their store. */
-    static final String LOCK = "draft/";
+    public static final String LOCK = "draft/";
 
     private final OpenDraft copy;
     private final Timers timers;

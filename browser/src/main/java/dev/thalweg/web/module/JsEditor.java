@@ -15,7 +15,7 @@ import org.teavm.jso.JSProperty;
  * made without waiting in between are one undo step.
  */
 @JSClass(name = "Editable")
-abstract class JsEditor<C> {
+public abstract class JsEditor<C> {
     private final Editor<C> editor;
     private final Function<C, JsonValue> toJson;
     private final JsListeners listeners = new JsListeners();

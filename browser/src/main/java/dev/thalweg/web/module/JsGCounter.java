@@ -42,7 +42,7 @@ public final class JsGCounter extends JsLattice<GCounterEvent> {
     }
 
     @Override
-    JsonObject describe(GCounterEvent event) {
+    public JsonObject describe(GCounterEvent event) {
         return switch (event) {
             case GCounterEvent.Incremented incremented -> Plain.event("incremented", event)
                     .put("amount", incremented.amount()).put("newValue", incremented.newValue()).build();

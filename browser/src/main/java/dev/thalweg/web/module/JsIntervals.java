@@ -15,7 +15,7 @@ import org.teavm.jso.JSObject;
 
 /** The JavaScript class {@code IntervalCollection}. */
 @JSClass(name = "IntervalCollection")
-final class JsIntervals {
+public final class JsIntervals {
     private final JsContainer container;
     private final IntervalCollection collection;
 

@@ -10,7 +10,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code List}. */
 @JSClass(name = "List")
-final class JsList extends JsEditor<List<ListChange>> {
+public final class JsList extends JsEditor<List<ListChange>> {
     private final ListEditor list;
 
     JsList(ListEditor list) {

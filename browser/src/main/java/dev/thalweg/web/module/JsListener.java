@@ -6,7 +6,7 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
 /** A JavaScript function that receives events of one name, or all events if the name is {@code *}. */
-final class JsListener {
+public final class JsListener {
     private final String name;
     private final JSObject listener;
 
@@ -26,24 +26,24 @@ final class JsListener {
     }
 
     /** Whether the function receives events of a name. */
-    boolean accepts(String event) {
+    public boolean accepts(String event) {
         return acceptsAll() || name.equals(event);
     }
 
     /** Whether the function was added for all events. */
-    boolean acceptsAll() {
+    public boolean acceptsAll() {
         return name.equals("*");
     }
 
     /** Calls the function if the name of the event matches. */
-    void dispatch(JsonObject event) {
+    public void dispatch(JsonObject event) {
         if (event.get("type") instanceof JsonString type && accepts(type.value())) {
             call(listener, Js.out(event));
         }
     }
 
     /** Like {@link #dispatch(JsonObject)}, for an event with one member that is not JSON. */
-    void dispatch(String event, String member, JSObject value) {
+    public void dispatch(String event, String member, JSObject value) {
         if (accepts(event)) {
             JSObject details = Js.out(Plain.event(event).build());
             Js.define(details, member, value);

@@ -10,13 +10,13 @@ import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /** The listeners that were added with an object's method {@code on}, so that {@code off} can remove them. */
-final class JsListeners {
+public final class JsListeners {
     private final List<Entry> entries = new ArrayList<>(0);
 
     private record Entry(JsListener listener, Subscription subscription) {}
 
     @JSFunctor
-    interface Unsubscribe extends JSObject {
+    public interface Unsubscribe extends JSObject {
         void run();
     }
 
@@ -26,7 +26,7 @@ final class JsListeners {
      * @param subscribe starts to call it
      * @return a JavaScript function that removes it
      */
-    JSObject add(JSObject event, JSObject listener, Function<JsListener, Subscription> subscribe) {
+    public JSObject add(JSObject event, JSObject listener, Function<JsListener, Subscription> subscribe) {
         JsListener target = JsListener.of(event, listener);
         Entry entry = new Entry(target, subscribe.apply(target));
         entries.add(entry);
@@ -34,7 +34,7 @@ final class JsListeners {
     }
 
     /** Removes a listener that was added with the same arguments. Does nothing if there is none. */
-    void remove(JSObject event, JSObject listener) {
+    public void remove(JSObject event, JSObject listener) {
         JsListener target = JsListener.of(event, listener);
         for (Entry entry : entries) {
             if (entry.listener.isSame(target)) {
@@ -45,7 +45,7 @@ final class JsListeners {
     }
 
     /** Removes all listeners. */
-    void clear() {
+    public void clear() {
         List.copyOf(entries).forEach(this::remove);
     }
 
@@ -56,12 +56,12 @@ final class JsListeners {
     }
 
     /** Returns a JavaScript function that cancels a subscription. */
-    static JSObject unsubscribe(Subscription subscription) {
+    public static JSObject unsubscribe(Subscription subscription) {
         return function(subscription::cancel);
     }
 
     /** Converts a function that receives a boolean. */
-    static Listener<Boolean> ofFlag(JSObject listener) {
+    public static Listener<Boolean> ofFlag(JSObject listener) {
         JSObject function = Js.function(listener, "listener");
         return flag -> call(function, flag);
     }
@@ -70,5 +70,5 @@ final class JsListeners {
     private static native void call(JSObject listener, boolean flag);
 
     @JSBody(params = "end", script = "return end;")
-    static native JSObject function(Unsubscribe end);
+    public static native JSObject function(Unsubscribe end);
 }

@@ -34,8 +34,7 @@ public final class JsMap extends JsChannel<MapEvent> {
     }
 
     @Override
-    @Nullable
-    Subscription trackInDocument(UndoRedoStackManager manager) {
+    public @Nullable Subscription trackInDocument(UndoRedoStackManager manager) {
         offerToComments(this, () -> manager.hideFromEditors(map));
         return super.trackInDocument(manager);
     }
@@ -96,7 +95,7 @@ public final class JsMap extends JsChannel<MapEvent> {
     }
 
     @Override
-    JsonObject describe(MapEvent event) {
+    public JsonObject describe(MapEvent event) {
         return switch (event) {
             case MapEvent.ValueChanged changed -> Plain.event("valueChanged", event).put("key", changed.key())
                     .put("previousValue", changed.previous()).build();

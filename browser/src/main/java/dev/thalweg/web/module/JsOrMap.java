@@ -55,7 +55,7 @@ public abstract class JsOrMap extends JsLattice<OrMapEvent> {
     }
 
     @Override
-    JsonObject describe(OrMapEvent event) {
+    public JsonObject describe(OrMapEvent event) {
         return switch (event) {
             case OrMapEvent.Opened opened -> Plain.event("opened", event).put("key", opened.key())
                     .put("value", opened.value()).build();

@@ -90,7 +90,7 @@ public final class JsPacts extends JsChannel<PactEvent> {
     }
 
     @Override
-    JsonObject describe(PactEvent event) {
+    public JsonObject describe(PactEvent event) {
         return switch (event) {
             case PactEvent.Pending pending -> Plain.event("pending", event).put("key", pending.key())
                     .put("value", pending.value()).build();

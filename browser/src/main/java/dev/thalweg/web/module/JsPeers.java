@@ -24,7 +24,7 @@ import org.teavm.jso.typedarrays.Int8Array;
 
 /** Opens documents that are synchronized between peers. {@code local-peers.d.ts} documents the interfaces. */
 @JSClass(name = "Peers")
-final class JsPeers {
+public final class JsPeers {
     private JsPeers() {}
 
     /** See {@link PeerChannel}. */

@@ -54,7 +54,7 @@ public final class JsPnCounter extends JsLattice<PnCounterEvent> {
     }
 
     @Override
-    JsonObject describe(PnCounterEvent event) {
+    public JsonObject describe(PnCounterEvent event) {
         return switch (event) {
             case PnCounterEvent.Updated updated -> Plain.event("updated", event).put("amount", updated.amount())
                     .put("newValue", updated.newValue()).build();

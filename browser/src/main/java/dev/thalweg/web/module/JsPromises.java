@@ -15,7 +15,7 @@ import org.teavm.jso.core.JSPromise;
  * <p>{@code call} starts the operation with the callback that it receives; {@code convert} converts the result. If the
  * {@code signal} in {@code options} is aborted first, the promise rejects with its reason, and the operation continues.
  */
-final class JsPromises {
+public final class JsPromises {
     /** Starts an operation. */
     @JSFunctor
     public interface Call extends JSObject {
@@ -31,7 +31,8 @@ final class JsPromises {
     public static native JSPromise<Object> hooked(Object owner, String key, Call call);
 
     /** Starts an operation that may fail. */
-    static <T> JSPromise<Object> start(JSObject options, Consumer<Outcome<T>> call, Function<T, Object> convert) {
+    public static <T> JSPromise<Object> start(JSObject options, Consumer<Outcome<T>> call,
+            Function<T, Object> convert) {
         return start(options, call, convert, late -> {});
     }
 
@@ -40,7 +41,7 @@ final class JsPromises {
      *
      * @param late receives the result if the signal was aborted before
      */
-    static <T> JSPromise<Object> start(JSObject options, Consumer<Outcome<T>> call, Function<T, Object> convert,
+    public static <T> JSPromise<Object> start(JSObject options, Consumer<Outcome<T>> call, Function<T, Object> convert,
             Consumer<T> late) {
         return new JSPromise<>((resolve, reject) -> {
             AbortOption abort = new AbortOption(options, reason -> reject.accept(reason));

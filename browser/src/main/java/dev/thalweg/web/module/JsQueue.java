@@ -109,7 +109,7 @@ public final class JsQueue extends JsChannel<QueueEvent> {
     }
 
     @Override
-    JsonObject describe(QueueEvent event) {
+    public JsonObject describe(QueueEvent event) {
         return switch (event) {
             case QueueEvent.Added added -> Plain.event("add", event).put("value", added.value())
                     .put("newlyAdded", added.newlyAdded()).put("returnedFrom", added.returnedFrom()).build();

@@ -70,7 +70,7 @@ public final class JsRegisters extends JsChannel<RegisterEvent> {
     }
 
     @Override
-    JsonObject describe(RegisterEvent event) {
+    public JsonObject describe(RegisterEvent event) {
         return switch (event) {
             case RegisterEvent.AtomicChanged changed -> Plain.event("atomicChanged", event).put("key", changed.key())
                     .put("value", changed.value()).build();

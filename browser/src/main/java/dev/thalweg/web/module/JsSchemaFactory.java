@@ -18,7 +18,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code SchemaFactory}. It names types as Fluid's does. */
 @JSClass(name = "SchemaFactory")
-final class JsSchemaFactory {
+public final class JsSchemaFactory {
     private final @Nullable String scope;
     /* Arrays and maps without a name. Each exists once, because a schema cannot have two types of one name. */
     private final Map<String, TreeType> unnamed = new HashMap<>();

@@ -38,7 +38,7 @@ public abstract class JsSet extends JsLattice<SetEvent> {
     }
 
     @Override
-    JsonObject describe(SetEvent event) {
+    public JsonObject describe(SetEvent event) {
         return switch (event) {
             case SetEvent.Added added -> Plain.event("added", event).put("element", added.element()).build();
             case SetEvent.Removed removed -> Plain.event("removed", event).put("element", removed.element()).build();

@@ -123,7 +123,7 @@ public final class JsSharedDirectory extends JsChannel<DirectoryEvent> {
     }
 
     @Override
-    JsonObject describe(DirectoryEvent event) {
+    public JsonObject describe(DirectoryEvent event) {
         return JsDirectory.describe(event);
     }
 }

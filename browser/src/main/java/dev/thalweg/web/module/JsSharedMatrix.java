@@ -15,7 +15,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code SharedMatrix}. */
 @JSClass(name = "SharedMatrix")
-final class JsSharedMatrix extends JsChannel<MatrixEvent> {
+public final class JsSharedMatrix extends JsChannel<MatrixEvent> {
     private final SharedMatrix matrix;
 
     private JsSharedMatrix(JsContainer container, SharedMatrix matrix) {
@@ -24,7 +24,7 @@ final class JsSharedMatrix extends JsChannel<MatrixEvent> {
     }
 
     /** Adds matrices to the data structures of this module. */
-    static void register() {
+    public static void register() {
         Structures.register(SharedMatrix.TYPE, JsSharedMatrix::new, UndoRedoStackManager::track);
     }
 
@@ -106,7 +106,7 @@ final class JsSharedMatrix extends JsChannel<MatrixEvent> {
     }
 
     @Override
-    JsonObject describe(MatrixEvent event) {
+    public JsonObject describe(MatrixEvent event) {
         return switch (event) {
             case MatrixEvent.RowsChanged rows -> lines("rowsChanged", event, rows.start(), rows.removed(),
                     rows.inserted());

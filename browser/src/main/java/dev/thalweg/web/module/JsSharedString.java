@@ -19,7 +19,7 @@ import org.teavm.jso.JSObject;
 
 /** The JavaScript class {@code SharedString}. */
 @JSClass(name = "SharedString")
-final class JsSharedString extends JsChannel<StringEvent> {
+public final class JsSharedString extends JsChannel<StringEvent> {
     private static final List<WriteOption> DEFAULTS = new ArrayList<>();
 
     private final JsContainer container;
@@ -33,7 +33,7 @@ final class JsSharedString extends JsChannel<StringEvent> {
     }
 
     /** Adds strings to the data structures of this module. */
-    static void register() {
+    public static void register() {
         Structures.register(SharedString.typeWith(DEFAULTS.toArray(new WriteOption[0])), JsSharedString::new,
                 UndoRedoStackManager::track);
     }
@@ -78,7 +78,7 @@ final class JsSharedString extends JsChannel<StringEvent> {
     }
 
     @Override
-    Subscription trackInDocument(UndoRedoStackManager manager) {
+    public Subscription trackInDocument(UndoRedoStackManager manager) {
         return manager.trackWithEditors(string);
     }
 
@@ -191,7 +191,7 @@ final class JsSharedString extends JsChannel<StringEvent> {
     }
 
     @Override
-    JsonObject describe(StringEvent event) {
+    public JsonObject describe(StringEvent event) {
         return switch (event) {
             case StringEvent.SequenceDelta delta -> {
                 List<JsonValue> edits = new ArrayList<>();

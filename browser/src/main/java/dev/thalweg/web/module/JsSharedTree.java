@@ -13,7 +13,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code SharedTree}. */
 @JSClass(name = "SharedTree")
-final class JsSharedTree extends JsChannel<TreeEvent> {
+public final class JsSharedTree extends JsChannel<TreeEvent> {
     private final SharedTree tree;
     private final JsContainer container;
     private @Nullable ViewSchema derived;
@@ -27,7 +27,7 @@ final class JsSharedTree extends JsChannel<TreeEvent> {
     }
 
     /** Adds trees to the data structures of this module. */
-    static void register() {
+    public static void register() {
         Structures.register(SharedTree.TYPE, JsSharedTree::new, UndoRedoStackManager::track);
     }
 
@@ -84,7 +84,7 @@ final class JsSharedTree extends JsChannel<TreeEvent> {
     }
 
     @Override
-    JsonObject describe(TreeEvent event) {
+    public JsonObject describe(TreeEvent event) {
         return plain(event);
     }
 

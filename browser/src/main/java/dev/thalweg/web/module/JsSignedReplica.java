@@ -22,7 +22,7 @@ import org.teavm.jso.core.JSPromise;
 
 /** The JavaScript class {@code SignedReplica}. */
 @JSClass(name = "SignedReplica")
-final class JsSignedReplica {
+public final class JsSignedReplica {
     private static final int MAX_ALERTS = 100;
 
     final VerifiedReplica replica;

@@ -15,7 +15,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code SignedText}. */
 @JSClass(name = "SignedText")
-final class JsSignedText extends JsEditor<TextChange> {
+public final class JsSignedText extends JsEditor<TextChange> {
     private final PlainTextEditor text;
     private final UnaryOperator<String> authors;
 

@@ -14,7 +14,7 @@ import org.teavm.jso.core.JSPromise;
 
 /** The JavaScript class {@code SigningKey}. */
 @JSClass(name = "SigningKey")
-final class JsSigningKey {
+public final class JsSigningKey {
     private final SigningSuite suite;
     /* Generates another key with the same algorithms. */
     private final Consumer<Outcome<Signer>> generator;

@@ -27,7 +27,7 @@ import org.teavm.jso.JSObject;
  * The access to folders is in thalweg-local.js, which only Node.js imports. So a process has one lock on a folder,
  * whichever kinds of documents it keeps there.
  */
-final class JsStore {
+public final class JsStore {
     private final StoredContainer stored;
     private final List<Outcome<Boolean>> closing = new ArrayList<>();
     private boolean released;
@@ -68,7 +68,8 @@ final class JsStore {
     }
 
     /** Opens a document; see {@link StoredContainer#open}. */
-    static void open(String name, StoreUser user, DocumentUrl url, ContainerServices services, ContainerSchema schema,
+    public static void open(String name, StoreUser user, DocumentUrl url, ContainerServices services,
+            ContainerSchema schema,
             Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
         // The second argument releases the store, and then runs a task.
         BiConsumer<DeviceStore, Consumer<Runnable>> open = (store, release) -> StoredContainer.open(store, user, url,
@@ -122,7 +123,7 @@ final class JsStore {
     }
 
     /** Deletes all documents of a store. */
-    static Object clear(JSObject store, JSObject options) {
+    public static Object clear(JSObject store, JSObject options) {
         Errors.install();
         if (!TextStore.hasDatabases()) {
             return clearFolder(localModule(), store, options);
@@ -133,7 +134,7 @@ final class JsStore {
     }
 
     /** Lets {@code stores/unsent.ts} read the options of a client, the unsent streams of a database, and its user. */
-    static void offerListing(JsClient client, JSObject options, String tenant) {
+    public static void offerListing(JsClient client, JSObject options, String tenant) {
         offerListing(client, options, tenant, (name, onlyOwn) -> JsPromises.<List<String>>start(Js.undefined(),
                 outcome -> listUnsent(name, onlyOwn ? client.knownUser(tenant, name) : StoreUser.ANY, outcome),
                 streams -> Js.out(String.join("\n", streams))), name -> Js.out(client.user.owner(tenant, name)));
@@ -154,7 +155,7 @@ final class JsStore {
             ByStore owner);
 
     /** Returns the store of a document, or throws an {@link IllegalStateException} if it has none. */
-    static JsStore require(@Nullable JsStore store) {
+    public static JsStore require(@Nullable JsStore store) {
         if (store == null) {
             throw new IllegalStateException("the document was opened without a store");
         }
@@ -162,7 +163,7 @@ final class JsStore {
     }
 
     /** Makes a store, or none, that of a container of a tenant. */
-    static void assign(@Nullable JsStore store, JsContainer container, String tenant) {
+    public static void assign(@Nullable JsStore store, JsContainer container, String tenant) {
         container.store = store;
         tellBindings(container, tenant, () -> {
             Failure waiting = store == null ? null : store.stored.refusedBlob();
@@ -213,35 +214,35 @@ final class JsStore {
     private static native void tellBindings(Object container, String tenant, Refusals refusals, Discard discard);
 
     @JSBody(params = "container", script = "return container[Symbol.for('thalweg.tenant')] || '';")
-    static native String tenant(Object container);
+    public static native String tenant(Object container);
 
-    Container container() {
+    public Container container() {
         return stored.container();
     }
 
-    void whenStored(Outcome<Boolean> outcome) {
+    public void whenStored(Outcome<Boolean> outcome) {
         stored.whenStored(outcome);
     }
 
-    void discardPending(Outcome<Boolean> outcome) {
+    public void discardPending(Outcome<Boolean> outcome) {
         stored.discardPending(outcome);
     }
 
-    boolean hasRefusedBlob() {
+    public boolean hasRefusedBlob() {
         return stored.refusedBlob() != null;
     }
 
-    Outcome<Boolean> unlessBlobRefused(Outcome<Boolean> outcome) {
+    public Outcome<Boolean> unlessBlobRefused(Outcome<Boolean> outcome) {
         return stored.unlessBlobRefused(outcome);
     }
 
     /** Returns whether the last write has failed while there are edits. */
-    boolean isFailing() {
+    public boolean isFailing() {
         return stored.loss() != null;
     }
 
     /** Reports when a closed container no longer uses the store. Fails if edits are lost. */
-    void whenClosed(Container closed, Outcome<Boolean> outcome) {
+    public void whenClosed(Container closed, Outcome<Boolean> outcome) {
         if (closed != stored.container()) {
             outcome.succeeded(true);
             return;
@@ -252,17 +253,17 @@ final class JsStore {
         }
     }
 
-    void onUnsentEdit(JSObject listener) {
+    public void onUnsentEdit(JSObject listener) {
         JSObject function = Js.function(listener, "listener");
         stored.onUnsentEdit((edit, outcome) -> deliver(function, Js.out(json(edit)), outcome));
     }
 
-    void watchUnsendable(UnsendableWork observer) {
+    public void watchUnsendable(UnsendableWork observer) {
         stored.watchUnsendable(observer);
     }
 
     /** @param wrap returns the JavaScript object of a container */
-    void onUnsentWork(JSObject listener, Function<Container, JsContainer> wrap) {
+    public void onUnsentWork(JSObject listener, Function<Container, JsContainer> wrap) {
         JSObject function = Js.function(listener, "listener");
         stored.onUnsentWork((work, outcome) -> {
             JSObject event = Js.object();
@@ -282,7 +283,7 @@ final class JsStore {
         });
     }
 
-    void onFailure(JSObject listener) {
+    public void onFailure(JSObject listener) {
         JSObject function = Js.function(listener, "listener");
         Failure found = damage;
         damage = null;
@@ -293,7 +294,7 @@ final class JsStore {
     }
 
     /** Returns edits as JavaScript sees them. */
-    static JSObject edits(List<UnsentEdit> unsent) {
+    public static JSObject edits(List<UnsentEdit> unsent) {
         List<JsonValue> edits = new ArrayList<>();
         unsent.forEach(edit -> edits.add(json(edit)));
         return Js.array(edits);
@@ -331,8 +332,8 @@ final class JsStore {
     private static native void callAsync(JSObject listener, JSObject edit, Received done);
 
     @JSBody(params = "message", script = "console.warn(message);")
-    static native void warn(String message);
+    public static native void warn(String message);
 
     @JSBody(params = {"listener", "value"}, script = "listener(value);")
-    static native void call(JSObject listener, JSObject value);
+    public static native void call(JSObject listener, JSObject value);
 }

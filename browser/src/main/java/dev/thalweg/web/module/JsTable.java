@@ -11,7 +11,7 @@ import org.teavm.jso.JSObject;
 
 /** The JavaScript class {@code Table}. */
 @JSClass(name = "Table")
-final class JsTable {
+public final class JsTable {
     private final TableEditor tables;
     private final String name;
     private final UnaryOperator<String> authors;

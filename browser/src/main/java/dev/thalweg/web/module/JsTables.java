@@ -11,7 +11,7 @@ import org.teavm.jso.JSObject;
 
 /** The JavaScript class {@code Tables}. */
 @JSClass(name = "Tables")
-final class JsTables extends JsEditor<List<RowChange>> {
+public final class JsTables extends JsEditor<List<RowChange>> {
     private final TableEditor tables;
     private final UnaryOperator<String> authors;
 

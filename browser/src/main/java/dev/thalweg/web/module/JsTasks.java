@@ -96,7 +96,7 @@ public final class JsTasks extends JsChannel<TaskEvent> {
     }
 
     @Override
-    JsonObject describe(TaskEvent event) {
+    public JsonObject describe(TaskEvent event) {
         return switch (event) {
             case TaskEvent.Queued queued -> Plain.event("queued", event).put("taskId", queued.task())
                     .put("clientId", queued.clientId()).build();

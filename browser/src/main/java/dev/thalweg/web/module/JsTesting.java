@@ -9,7 +9,7 @@ import org.teavm.jso.JSObject;
 
 /** The functions of {@code thalweg/testing}. {@code thalweg/local} does not export them. */
 @JSClass(name = "Testing")
-final class JsTesting {
+public final class JsTesting {
     private JsTesting() {}
 
     @JSExport

@@ -7,7 +7,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code TextUndo}. */
 @JSClass(name = "TextUndo")
-final class JsTextUndo {
+public final class JsTextUndo {
     final TextUndo undo;
     private final JsCollaborativeText text;
 

@@ -10,7 +10,7 @@ import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /** Requests tokens from a JavaScript object with a method {@code fetchToken}. */
-final class JsTokens implements TokenProvider {
+public final class JsTokens implements TokenProvider {
     /** The user that the latest refusal has named, or null. */
     @Nullable
     String refusedUser;
@@ -29,7 +29,7 @@ final class JsTokens implements TokenProvider {
     }
 
     /** Returns the tokens for a local-first document, whose tenant the service takes from its token. */
-    static TokenProvider ofLocalFirst(JSObject options, Request document) {
+    public static TokenProvider ofLocalFirst(JSObject options, Request document) {
         boolean unnamed = Js.missing(Js.member(options, "tenant"))
                 && document.tenantId().equals(ServiceEndpoint.DEVELOPMENT_TENANT);
         JsTokens tokens = new JsTokens(Js.member(options, "tokenProvider"), unnamed);

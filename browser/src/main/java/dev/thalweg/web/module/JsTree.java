@@ -16,7 +16,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code Tree}: functions on nodes. They are not methods, because fields can have any name. */
 @JSClass(name = "Tree")
-final class JsTree {
+public final class JsTree {
     private static final JSObject RUN_TRANSACTION = withRollback(JsTree::runTransaction);
 
     private JsTree() {}

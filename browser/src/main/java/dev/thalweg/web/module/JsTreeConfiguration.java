@@ -9,7 +9,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code TreeViewConfiguration}. */
 @JSClass(name = "TreeViewConfiguration")
-final class JsTreeConfiguration {
+public final class JsTreeConfiguration {
     final ViewSchema types;
     @Nullable
     TreeContent initial;

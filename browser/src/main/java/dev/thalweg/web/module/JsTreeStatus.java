@@ -6,7 +6,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code TreeStatus}: the results of {@code Tree.status} under Fluid's names. */
 @JSClass(name = "TreeStatus")
-final class JsTreeStatus {
+public final class JsTreeStatus {
     private JsTreeStatus() {}
 
     @JSExport

@@ -14,7 +14,7 @@ import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code TreeView}. */
 @JSClass(name = "TreeView")
-final class JsTreeView {
+public final class JsTreeView {
     final SharedTree tree;
     private final Supplier<ViewSchema> source;
     private final JsListeners listeners = new JsListeners();

@@ -10,7 +10,7 @@ import dev.thalweg.schema.Codec;
 import org.jspecify.annotations.Nullable;
 
 /** A data structure with typed values, as {@code Codec.in} declares it in a schema. */
-final class JsTypedStructure {
+public final class JsTypedStructure {
     private final ChannelType<?> type;
     private final Codec<JsonValue> codec;
 
@@ -34,7 +34,7 @@ final class JsTypedStructure {
     }
 
     /** Returns the typed view of a data structure. */
-    Object over(JsChannel<?> channel) {
+    public Object over(JsChannel<?> channel) {
         Object cell = overCell(channel);
         return cell == null ? new JsTypedMap(channel, codec) : cell;
     }

@@ -89,7 +89,7 @@ public final class JsUndo {
         return tracked;
     }
 
-    static JSObject describe(UndoOutcome outcome) {
+    public static JSObject describe(UndoOutcome outcome) {
         List<JsonValue> skipped = new ArrayList<>();
         for (UndoOutcome.Skipped part : outcome.skipped()) {
             skipped.add(Plain.object().put("id", part.channelId()).put("what", part.what())

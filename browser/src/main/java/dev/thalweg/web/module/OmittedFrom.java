@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
  * projects compile with JsClient have the small data structures without registering them, so these must be the default.
  */
 @Target(ElementType.METHOD)
-@interface OmittedFrom {
+public @interface OmittedFrom {
     /** The main class of the program. */
     Class<?> value();
 }

@@ -7,21 +7,21 @@ import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /** Follows the life cycle of the page. In workers and in Node.js, nothing happens. */
-final class PageEvents {
+public final class PageEvents {
     @JSFunctor
     private interface Listener extends JSObject {
         void on(JSObject event, boolean hidden, boolean ending);
     }
 
     /** Receives the state of the page after each change. */
-    interface Visibility {
+    public interface Visibility {
         /** @param ending whether the page may run no further task. The Back button can still show it again */
         void changed(boolean hidden, boolean ending);
     }
 
     private PageEvents() {}
 
-    static Subscription onVisibility(Visibility listener) {
+    public static Subscription onVisibility(Visibility listener) {
         JSObject control = listen("pagehide pageshow visibilitychange",
                 (event, hidden, ending) -> listener.changed(hidden, ending));
         return () -> stop(control);
@@ -32,7 +32,7 @@ final class PageEvents {
      *
      * @param document a container or a session. While {@code stores/work.ts} follows it, that decides instead
      */
-    static Subscription askBeforeLeaving(Object document, BooleanSupplier atRisk) {
+    public static Subscription askBeforeLeaving(Object document, BooleanSupplier atRisk) {
         JSObject control = listen("beforeunload", (event, hidden, ending) -> {
             if (!isTracked(document) && atRisk.getAsBoolean()) {
                 ask(event);
@@ -42,7 +42,7 @@ final class PageEvents {
     }
 
     @JSBody(script = "return !!(globalThis.document && globalThis.addEventListener);")
-    static native boolean isPage();
+    public static native boolean isPage();
 
     @JSBody(params = {"types", "listener"}, script = """
             var control = new AbortController(), ending = false;

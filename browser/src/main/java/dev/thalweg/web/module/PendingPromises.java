@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The operations of an object whose promises are pending, so that all of them reject when it is closed. */
-final class PendingPromises {
+public final class PendingPromises {
     private final List<Outcome<?>> pending = new ArrayList<>();
 
     /** Returns an operation that fails when {@link #fail} is called before it has a result. */
-    <T> Consumer<Outcome<T>> untilClosed(Consumer<Outcome<T>> call) {
+    public <T> Consumer<Outcome<T>> untilClosed(Consumer<Outcome<T>> call) {
         return untilClosed(call, late -> {});
     }
 
@@ -20,7 +20,7 @@ final class PendingPromises {
      *
      * @param late receives a result that arrives after the failure
      */
-    <T> Consumer<Outcome<T>> untilClosed(Consumer<Outcome<T>> call, Consumer<T> late) {
+    public <T> Consumer<Outcome<T>> untilClosed(Consumer<Outcome<T>> call, Consumer<T> late) {
         return outcome -> {
             pending.add(outcome);
             try {
@@ -49,7 +49,7 @@ final class PendingPromises {
     }
 
     /** Fails all pending operations. */
-    void fail(Failure reason) {
+    public void fail(Failure reason) {
         List<Outcome<?>> all = List.copyOf(pending);
         pending.clear();
         all.forEach(outcome -> outcome.failed(reason));

@@ -21,7 +21,7 @@ import org.teavm.jso.JSObject;
 import org.teavm.jso.core.JSPromise;
 
 /** The promises of a document that wait for its edits. They reject with 403 if the service refuses these. */
-final class PendingWrites {
+public final class PendingWrites {
     private static final Failure READ_ONLY = Failure.permanent(403,
             "the document is read-only now, so its pending edits cannot be sent");
 
@@ -141,7 +141,7 @@ final class PendingWrites {
     }
 
     /** Starts an operation of a data structure, which reports other failures as values. */
-    <T> JSPromise<Object> outcome(JSObject options, Consumer<Listener<T>> call, Function<T, Object> convert) {
+    public <T> JSPromise<Object> outcome(JSObject options, Consumer<Listener<T>> call, Function<T, Object> convert) {
         return outcome(options, call, convert, late -> {});
     }
 
@@ -150,7 +150,7 @@ final class PendingWrites {
      *
      * @param late receives the result if the promise has rejected before
      */
-    <T> JSPromise<Object> outcome(JSObject options, Consumer<Listener<T>> call, Function<T, Object> convert,
+    public <T> JSPromise<Object> outcome(JSObject options, Consumer<Listener<T>> call, Function<T, Object> convert,
             Consumer<T> late) {
         return JsPromises.start(options, this.<T>whilePermitted(outcome -> call.accept(outcome::succeeded), late),
                 convert, late);

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a plain JavaScript object, such as an event or an outcome. Members whose value is null are omitted. */
-final class Plain {
+public final class Plain {
     private final JsonObject.Builder members = JsonObject.builder();
 
     private Plain() {}
@@ -18,7 +18,7 @@ final class Plain {
      *
      * @param type the name of the event
      */
-    static Plain event(String type) {
+    public static Plain event(String type) {
         return new Plain().put("type", type);
     }
 
@@ -27,38 +27,38 @@ final class Plain {
      *
      * @param type the name of the event
      */
-    static Plain event(String type, ChannelEvent event) {
+    public static Plain event(String type, ChannelEvent event) {
         return event(type).put("local", event.local());
     }
 
     /** Starts an outcome. */
-    static Plain outcome(String status) {
+    public static Plain outcome(String status) {
         return new Plain().put("status", status);
     }
 
     /** Starts the outcome of an operation whose result will never be known. */
-    static Plain unknown(String reason) {
+    public static Plain unknown(String reason) {
         return outcome("unknown").put("reason", reason);
     }
 
-    static Plain object() {
+    public static Plain object() {
         return new Plain();
     }
 
-    Plain put(String name, @Nullable String value) {
+    public Plain put(String name, @Nullable String value) {
         return value == null ? this : put(name, JsonValue.of(value));
     }
 
     /** Adds an integer with an absolute value of at most 2^53 - 1. */
-    Plain put(String name, long value) {
+    public Plain put(String name, long value) {
         return put(name, (double) value);
     }
 
-    Plain put(String name, double value) {
+    public Plain put(String name, double value) {
         return put(name, JsonValue.of(value));
     }
 
-    Plain put(String name, boolean value) {
+    public Plain put(String name, boolean value) {
         return put(name, JsonValue.of(value));
     }
 
@@ -66,14 +66,14 @@ final class Plain {
         return put(name, JsonArray.ofStrings(values));
     }
 
-    Plain put(String name, @Nullable JsonValue value) {
+    public Plain put(String name, @Nullable JsonValue value) {
         if (value != null) {
             members.put(name, value);
         }
         return this;
     }
 
-    JsonObject build() {
+    public JsonObject build() {
         return members.build();
     }
 }

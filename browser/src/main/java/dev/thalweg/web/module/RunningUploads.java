@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Counts the uploads of a document that have not ended. */
-final class RunningUploads {
+public final class RunningUploads {
     /** Receive each new result of {@link #any}. */
     final Listeners<Boolean> listeners = new Listeners<>();
     /** Why an upload has failed since the last one began, or an empty text. */
-    String refusal = "";
+    public String refusal = "";
     private final Set<Outcome<Handle>> running = new HashSet<>();
     private boolean reported;
 

@@ -16,7 +16,7 @@ import org.teavm.jso.JSObject;
  * It begins with the client's first connection, and again after each outage. {@code stores/backlog.ts} takes over if the page
  * calls {@code sendUnsent}.
  */
-final class StoredSenders {
+public final class StoredSenders {
     /* A document that cannot be sent, such as a deferred one, must not hold up the others. */
     private static final int SENDING_MILLIS = 30_000;
 
@@ -31,14 +31,14 @@ final class StoredSenders {
     private boolean begun;
     private boolean running;
 
-    StoredSenders(JsClient client, String store, String tenant) {
+    public StoredSenders(JsClient client, String store, String tenant) {
         this.client = client;
         this.store = store;
         this.tenant = tenant;
     }
 
     /** Runs the application's opening of a document once that is not being sent. It would lack the stored edits otherwise. */
-    void open(String id, Outcome<JsContainer> outcome, Consumer<Outcome<JsContainer>> opening) {
+    public void open(String id, Outcome<JsContainer> outcome, Consumer<Outcome<JsContainer>> opening) {
         inUse.add(id);
         Runnable open = () -> opening
                 .accept(Outcome.then(TextStore.releasing(() -> inUse.remove(id), outcome), opened -> {
@@ -58,7 +58,7 @@ final class StoredSenders {
     }
 
     /** @param again whether the document has had a connection before, or has failed to get one */
-    void connected(boolean again) {
+    public void connected(boolean again) {
         if (running || begun && !again) {
             return;
         }
@@ -91,7 +91,7 @@ final class StoredSenders {
 
     /** Returns whether an opening is one of this class. */
     @JSBody(params = "options", script = "return !!(options && options[Symbol.for('thalweg.sender')]);")
-    static native boolean isOwn(JSObject options);
+    public static native boolean isOwn(JSObject options);
 
     /* Returns a function that ends the attempt. With a listener, the store keeps all rejected work until the user has seen it. */
     @JSBody(params = {"client", "id", "millis", "done"}, script = """

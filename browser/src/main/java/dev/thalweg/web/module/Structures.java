@@ -33,7 +33,7 @@ import org.teavm.jso.JSObject;
 /**
  * The data structures of a module. {@link AppModule} and {@link FullModule} register the large ones.
  */
-final class Structures {
+public final class Structures {
     private static final Map<String, Descriptor<?>> BY_URL = new LinkedHashMap<>();
 
     static {
@@ -73,14 +73,14 @@ final class Structures {
      * @param wrapper creates its JavaScript object
      * @param undo    starts to record its edits; null if they cannot be undone
      */
-    static <C extends SharedObject<?, ?>> void register(ChannelType<C> type,
+    public static <C extends SharedObject<?, ?>> void register(ChannelType<C> type,
             BiFunction<JsContainer, C, JsChannel<?>> wrapper,
             @Nullable BiFunction<UndoRedoStackManager, C, Subscription> undo) {
         BY_URL.put(type.attributes().type(), new Descriptor<>(type, wrapper, undo));
     }
 
     /** Returns the registry of their types. */
-    static ChannelTypes types() {
+    public static ChannelTypes types() {
         ChannelType<?>[] types = new ChannelType<?>[BY_URL.size()];
         int count = 0;
         for (Descriptor<?> descriptor : BY_URL.values()) {
@@ -90,7 +90,7 @@ final class Structures {
     }
 
     /** Returns the type that a JavaScript class such as {@code SharedMap} represents. */
-    static ChannelType<?> find(JSObject structure) {
+    public static ChannelType<?> find(JSObject structure) {
         return descriptor(url(structure)).type();
     }
 
@@ -111,13 +111,14 @@ final class Structures {
     }
 
     /** A schema: all data structures, and by key those with typed values. */
-    record Schema(ContainerSchema structures, Map<String, JsTypedStructure> typed) {}
+    public record Schema(ContainerSchema structures, Map<String, JsTypedStructure> typed) {}
 
     /** The schema of programs that declare none. */
-    static final Schema ROOT = new Schema(ContainerSchema.builder().object("root", SharedMap.TYPE).build(), Map.of());
+    public static final Schema ROOT = new Schema(ContainerSchema.builder().object("root", SharedMap.TYPE).build(),
+            Map.of());
 
     /** Converts a schema such as {@code { initialObjects: { key: SharedMap } }}. */
-    static Schema schema(JSObject schema) {
+    public static Schema schema(JSObject schema) {
         JSObject objects = Js.member(schema, "initialObjects");
         if (Js.missing(objects)) {
             throw new IllegalArgumentException("a schema must have initialObjects");
@@ -137,12 +138,12 @@ final class Structures {
     }
 
     /** Creates the JavaScript object of a data structure. */
-    static JsChannel<?> wrap(JsContainer container, SharedObject<?, ?> object) {
+    public static JsChannel<?> wrap(JsContainer container, SharedObject<?, ?> object) {
         return descriptor(object).wrapper().apply(container, object);
     }
 
     /** Starts to record the edits of a data structure, or returns null if they cannot be undone. */
-    static @Nullable Subscription track(UndoRedoStackManager manager, SharedObject<?, ?> object) {
+    public static @Nullable Subscription track(UndoRedoStackManager manager, SharedObject<?, ?> object) {
         BiFunction<UndoRedoStackManager, SharedObject<?, ?>, Subscription> undo = descriptor(object).undo();
         return undo == null ? null : undo.apply(manager, object);
     }
@@ -159,7 +160,7 @@ final class Structures {
     private static native @Nullable String path(JSObject value);
 
     /** Converts an argument that must be a handle. */
-    static Handle handle(JSObject value) {
+    public static Handle handle(JSObject value) {
         String path = path(value);
         Handle handle = path != null ? new Handle(path) : Handle.read(Js.value(value, "handle"));
         if (handle == null) {

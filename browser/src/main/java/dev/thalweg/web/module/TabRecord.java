@@ -29,7 +29,7 @@ import org.teavm.jso.JSObject;
  * A duplicated tab gets a copy of the storage. The page holds a lock with the name of the key, so that the duplicate leaves
  * the record alone. If two tabs take it nevertheless, the ids of its batches keep these from being applied twice.
  */
-final class TabRecord {
+public final class TabRecord {
     private static final int WRITE_MILLIS = 1_000;
     /* A page that has just ended may still have its lock. */
     private static final int LOCK_MILLIS = 1_000;
@@ -52,19 +52,19 @@ final class TabRecord {
     private boolean ended;
 
     /** Where the tab keeps the work of one opening of a document. */
-    static final class Place {
+    public static final class Place {
         private final Platform platform;
         private final String prefix;
         private final StoreUser user;
 
-        Place(Platform platform, String tenant, String documentId, StoreUser user) {
+        public Place(Platform platform, String tenant, String documentId, StoreUser user) {
             this.platform = platform;
             this.user = user;
             prefix = "thalweg/" + DeviceStore.key("tab", tenant, documentId) + "/";
         }
 
         /** Follows a container, after it has taken over what earlier pages of its user have left. */
-        void open(Container loaded, Outcome<TabRecord> outcome) {
+        public void open(Container loaded, Outcome<TabRecord> outcome) {
             List<String> keys = new ArrayList<>();
             List<JsonObject> records = new ArrayList<>();
             List<JsonObject> owners = new ArrayList<>();
@@ -128,30 +128,30 @@ final class TabRecord {
         write();
     }
 
-    Container container() {
+    public Container container() {
         return container;
     }
 
     /** Ends this record, and returns that of the container which replaces this one's. */
-    TabRecord continueIn(Container next) {
+    public TabRecord continueIn(Container next) {
         end(true);
         return new TabRecord(place, next);
     }
 
     /** Sets the edits that the document lacks and that the page shows, beside the returned work. */
-    void setShown(JsonArray edits) {
+    public void setShown(JsonArray edits) {
         shown = edits;
         changed();
     }
 
     /** Keeps nothing until the present work is saved, because it has a secret. */
-    void withhold() {
+    public void withhold() {
         withheld = true;
         write();
     }
 
     /** @param discard whether the record is deleted. Otherwise the next opening takes it, also in this page */
-    void end(boolean discard) {
+    public void end(boolean discard) {
         withheld |= discard;
         ending = true;
         write();

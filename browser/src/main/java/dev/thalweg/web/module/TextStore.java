@@ -17,7 +17,7 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
 /** A local-first document that is stored in a database of the browser, or in a folder of Node.js. */
-final class TextStore<C> {
+public final class TextStore<C> {
     /** The document. */
     final StoredDocument<C> text;
     /** Describes damage to the file, if there is any. */
@@ -96,7 +96,7 @@ final class TextStore<C> {
     }
 
     /** Returns an outcome that runs a task after a failure, and then passes the failure on. */
-    static Outcome<Boolean> releasing(Runnable release, Outcome<?> outcome) {
+    public static Outcome<Boolean> releasing(Runnable release, Outcome<?> outcome) {
         return new Outcome<>() {
             @Override
             public void succeeded(Boolean done) {}
@@ -128,7 +128,7 @@ final class TextStore<C> {
     }
 
     /** Deletes all documents of a database. */
-    static void clearDatabase(String name, boolean force, Outcome<Boolean> outcome) {
+    public static void clearDatabase(String name, boolean force, Outcome<Boolean> outcome) {
         DatabaseStore.open(name, Outcome.then(outcome, store -> store.clear(force,
                 Outcome.then(releasing(store::close, outcome), done -> {
                     store.close();
@@ -145,12 +145,12 @@ final class TextStore<C> {
               resolve(typeof indexedDB === 'undefined' ||
                 (navigator.storage.persist ? navigator.storage.persist() : navigator.storage.persisted()));
             }).then(null, function() { return false; });""")
-    static native JSObject persist();
+    public static native JSObject persist();
 
     /** Returns whether an option is {@code true}. */
     @JSBody(params = {"options", "name"}, script = "return !!options && options[name] === true;")
-    static native boolean isSet(JSObject options, String name);
+    public static native boolean isSet(JSObject options, String name);
 
     @JSBody(script = "return typeof indexedDB !== 'undefined';")
-    static native boolean hasDatabases();
+    public static native boolean hasDatabases();
 }

@@ -7,13 +7,13 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /** Timers that know their pending tasks. */
-final class TrackedTimers implements Timers {
+public final class TrackedTimers implements Timers {
     private final Timers timers;
     private final Set<Subscription> immediate = new LinkedHashSet<>();
     private final Set<Subscription> delayed = new LinkedHashSet<>();
     private boolean ended;
 
-    TrackedTimers(Timers timers) {
+    public TrackedTimers(Timers timers) {
         this.timers = timers;
     }
 
@@ -46,7 +46,7 @@ final class TrackedTimers implements Timers {
     }
 
     /** Runs a task in a later turn of the event loop in which no task without a delay is pending. */
-    void whenIdle(Runnable task) {
+    public void whenIdle(Runnable task) {
         timers.schedule(0, () -> {
             if (immediate.isEmpty()) {
                 task.run();
@@ -57,7 +57,7 @@ final class TrackedTimers implements Timers {
     }
 
     /** Cancels all tasks with a delay, and ignores further ones. */
-    void end() {
+    public void end() {
         ended = true;
         new ArrayList<>(delayed).forEach(Subscription::cancel);
         delayed.clear();

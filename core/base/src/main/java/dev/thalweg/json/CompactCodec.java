@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The encoding of {@link CompactJson}, whose reader and writer {@link ColumnJson} also uses. */
-final class CompactCodec {
+public final class CompactCodec {
     /*
      * The first byte is the version. A value follows, whose first byte is its type:
      *
@@ -45,14 +45,14 @@ final class CompactCodec {
 
     private CompactCodec() {}
 
-    static byte[] encode(JsonValue value) {
+    public static byte[] encode(JsonValue value) {
         Writer writer = new Writer();
         writer.put(VERSION);
         writer.value(value);
         return writer.toBytes();
     }
 
-    static JsonValue decode(byte[] bytes, JsonLimits limits) throws ProtocolException {
+    public static JsonValue decode(byte[] bytes, JsonLimits limits) throws ProtocolException {
         if (bytes.length > limits.maxLength()) {
             throw new ProtocolException(
                     "compact JSON has " + bytes.length + " bytes, the limit is " + limits.maxLength());

@@ -19,7 +19,7 @@ public final class JsonObject implements JsonValue {
     private static final int LINEAR = 8;
 
     /** A depth that it is known not to exceed, or 0. Only the reader that creates it sets this. */
-    int depthBound;
+    public int depthBound;
 
     private final String[] names;
     private final JsonValue[] values;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class JsonWriterTest {
+public class JsonWriterTest {
     /** The results of JSON.stringify. The first column is a JSON string itself, so that the test can parse it. */
     @ParameterizedTest
     @CsvSource(quoteCharacter = '\u0001', delimiter = '|', value = {"\\\"|\\\"", "\\\\|\\\\", "/|/", "\\u0008|\\b",
@@ -55,7 +55,7 @@ class JsonWriterTest {
         }
     }
 
-    static JsonValue value(SplittableRandom random, int depth) {
+    public static JsonValue value(SplittableRandom random, int depth) {
         return switch (random.nextInt(depth > 4 ? 5 : 7)) {
             case 0 -> JsonNull.NULL;
             case 1 -> JsonValue.of(random.nextBoolean());

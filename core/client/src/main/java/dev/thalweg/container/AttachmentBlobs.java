@@ -34,22 +34,20 @@ import org.jspecify.annotations.Nullable;
  * A blob is uploaded first. Then an operation adds it to the document and assigns the local id that handles use. The
  * storage id is the hash of the bytes, so equal blobs have the same one. A handle may contain the storage id instead.
  */
-final class AttachmentBlobs implements PendingOp.Owner {
+public final class AttachmentBlobs implements PendingOp.Owner {
     private static final String REDIRECTS = ".redirectTable";
     /* A service with retention may delete an upload after a day, unless an operation refers to it by then. */
     private static final int MAX_UPLOAD_MILLIS = 12 * 60 * 60 * 1000;
 
     /** The blobs that have not been uploaded or acknowledged and have handles nevertheless, by local id. */
-    final Map<String, byte[]> waiting = new LinkedHashMap<>();
+    public final Map<String, byte[]> waiting = new LinkedHashMap<>();
 
     /** When the service last lacked the bytes of an upload, in milliseconds; negative if it never has. */
-    double missingAt = -1;
+    public double missingAt = -1;
     /** Null without a store. */
-    @Nullable
-    Cache cache;
+    public @Nullable Cache cache;
     /** In a draft: reads a blob by its name, which the document may have received after the draft's state. */
-    @Nullable
-    BiConsumer<String, Outcome<byte[]>> later;
+    public @Nullable BiConsumer<String, Outcome<byte[]>> later;
 
     private final Submissions submissions;
     private final Ids ids;
@@ -62,7 +60,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
     private @Nullable Failure closed;
 
     /** Has blobs on the device, by storage id. It is an interface so that programs without a store omit its code. */
-    interface Cache {
+    public interface Cache {
         /** Passes the bytes of a blob to a function, or null if they are not available. */
         void read(String storageId, Consumer<byte @Nullable []> result);
 
@@ -76,17 +74,17 @@ final class AttachmentBlobs implements PendingOp.Owner {
     }
 
     /** Returns the sequence number at which a blob was last added, or 0 if none was added since loading. */
-    int changedAt() {
+    public int changedAt() {
         return changedAt;
     }
 
     /** Uploads a blob and adds it to the document. */
-    void upload(DocumentService service, byte[] bytes, Outcome<Handle> outcome) {
+    public void upload(DocumentService service, byte[] bytes, Outcome<Handle> outcome) {
         upload(service, bytes, null, outcome);
     }
 
     /** Does the same with the local id that the blob had before it was removed, or with a new one for null. */
-    void upload(DocumentService service, byte[] bytes, @Nullable String name, Outcome<Handle> outcome) {
+    public void upload(DocumentService service, byte[] bytes, @Nullable String name, Outcome<Handle> outcome) {
         service.createBlob(bytes, Outcome.then(outcome, storageId -> {
             Failure ended = closed;
             if (ended != null) {
@@ -106,7 +104,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
     }
 
     /** Returns whether the service may have deleted the bytes that were uploaded at a time. */
-    boolean mayBeDeleted(double uploaded) {
+    public boolean mayBeDeleted(double uploaded) {
         return uploaded <= missingAt || submissions.container.services.timers().now() - uploaded > MAX_UPLOAD_MILLIS;
     }
 
@@ -138,7 +136,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
         }
     }
 
-    static Failure missing(Handle handle) {
+    public static Failure missing(Handle handle) {
         return Failure.permanent(404, "the document has no blob " + handle.path());
     }
 
@@ -149,14 +147,13 @@ final class AttachmentBlobs implements PendingOp.Owner {
     }
 
     /** Returns the storage id of the blob that a handle names, or null if the document does not contain it. */
-    @Nullable
-    String find(String name) {
+    public @Nullable String find(String name) {
         String storageId = redirects.get(name);
         return storageId == null && (stored.contains(name) || waiting.containsKey(name)) ? name : storageId;
     }
 
     /** Returns the local ids and the storage ids of all blobs. */
-    List<String> names() {
+    public List<String> names() {
         List<String> names = new ArrayList<>(redirects.keySet());
         names.addAll(stored);
         return names;
@@ -170,7 +167,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
     }
 
     /** Returns the storage ids of all blobs by the names that handles can have. */
-    Map<String, String> storageIds() {
+    public Map<String, String> storageIds() {
         Map<String, String> all = new LinkedHashMap<>(redirects);
         stored.forEach(id -> all.putIfAbsent(id, id));
         return all;
@@ -274,7 +271,7 @@ final class AttachmentBlobs implements PendingOp.Owner {
     }
 
     /** Returns the summary tree: the storage ids by number, and the table of local ids that differ from them. */
-    SummaryNode.Tree write() {
+    public SummaryNode.Tree write() {
         SummaryBuilder folder = new SummaryBuilder();
         int number = 0;
         for (String id : stored) {

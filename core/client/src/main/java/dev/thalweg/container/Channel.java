@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * summary tree, which is written to the next summary again. A {@linkplain #loadLater deferred} DDS is loaded from that tree
  * by the first call that needs it.
  */
-final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.Owner {
+public final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.Owner {
     /** A restored operation that another client has sent in another form, and the batch that had it. */
     private record Sent(PendingOp.Edit edit, PendingBatch batch) {}
 
@@ -46,7 +46,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     private record Prepared(JsonValue contents, String text) {}
 
     /** Whether it is the placeholder of an initial object that the document lacks, see {@link InitialObjects}. */
-    boolean missing;
+    public boolean missing;
     /** The recent edits of other clients, see {@link ReceivedEdits}. */
     @Nullable
     EditTimes edits;
@@ -105,7 +105,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     }
 
     /** Returns whether the DDS has yet to be loaded. Nothing has used or changed it then. */
-    boolean isDeferred() {
+    public boolean isDeferred() {
         return deferred != null;
     }
 
@@ -146,25 +146,24 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         remoteAt = added.remoteAt;
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
-    String dataStoreId() {
+    public String dataStoreId() {
         return dataStoreId;
     }
 
     /** Returns the path that handles use. */
-    String path() {
+    public String path() {
         return "/" + dataStoreId + "/" + id;
     }
 
-    ChannelAttributes attributes() {
+    public ChannelAttributes attributes() {
         return attributes;
     }
 
-    @Nullable
-    SharedObject<?, ?> object() {
+    public @Nullable SharedObject<?, ?> object() {
         load();
         return object;
     }
@@ -174,20 +173,19 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     }
 
     /** Returns why the channel is quarantined, or null if it is not. */
-    @Nullable
-    String quarantine() {
+    public @Nullable String quarantine() {
         load();
         return quarantine == null ? null : quarantine.getMessage();
     }
 
     /** Returns whether the channel is quarantined because of data that no correct program writes. */
-    boolean damaged() {
+    public boolean damaged() {
         load();
         return quarantine != null && quarantine.fault() == Fault.MALFORMED;
     }
 
     /** Returns the sequence number of the last message that changed the channel. */
-    int changedAt() {
+    public int changedAt() {
         return changedAt;
     }
 
@@ -195,22 +193,22 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
      * Returns the sequence number at which the channel was added to the document, or -1 if other clients cannot see it
      * yet.
      */
-    int attachedAt() {
+    public int attachedAt() {
         return attachedAt;
     }
 
     /** Returns the sequence number of the last operation of another client, or of the state that was loaded. */
-    int remoteAt() {
+    public int remoteAt() {
         return remoteAt;
     }
 
     /** Returns the tree from which the channel was loaded, or null if it was created here. */
-    SummaryNode.@Nullable Tree unread() {
+    public SummaryNode.@Nullable Tree unread() {
         return unread;
     }
 
     /** Marks the channel as a part of a new data store. It has no attach operation of its own. */
-    void attachWithStore() {
+    public void attachWithStore() {
         withStore = true;
     }
 
@@ -247,8 +245,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     }
 
     /** Returns its kernel if its operations can destroy the edits of others, otherwise null. */
-    @Nullable
-    RemovingKernel removing() {
+    public @Nullable RemovingKernel removing() {
         return quarantine() == null ? ChannelDriver.removing(object) : null;
     }
 
@@ -538,7 +535,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     }
 
     /** Returns the end of an error message that says why this program cannot read the channel. It is empty if it can. */
-    String whyUnreadable() {
+    public String whyUnreadable() {
         return quarantine != null ? ": " + quarantine
                 : object() == null ? "; in JavaScript, only thalweg/full has all built-in types" : "";
     }
@@ -586,7 +583,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     }
 
     /** Returns the JSON in which an operation of the DDS is sent. */
-    String envelope(JsonValue contents) {
+    public String envelope(JsonValue contents) {
         if (contents == checked) {
             checked = null;
             return checkedText;
@@ -598,7 +595,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     }
 
     /** Gives the contents that are submitted next the marks of their stored envelope, or else that envelope itself. */
-    void reuse(JsonValue contents, String text) {
+    public void reuse(JsonValue contents, String text) {
         kept = EditMarks.in(text);
         if (kept.late() != null) {
             container.submissions.late.restored();

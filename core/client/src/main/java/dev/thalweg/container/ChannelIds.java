@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Generates the ids of new channels: UUIDs that count up in their last four digits, so that a summary with many of them
  * compresses well. Each series begins at a random UUID and is never stored, so no other container can continue it.
  */
-final class ChannelIds {
+public final class ChannelIds {
     private static final int DIGITS = 4;
     private static final int SERIES = 0x10000;
 
@@ -30,7 +30,7 @@ final class ChannelIds {
     }
 
     /** Makes the next id the next one of the source. */
-    void endSeries() {
+    public void endSeries() {
         last = null;
     }
 

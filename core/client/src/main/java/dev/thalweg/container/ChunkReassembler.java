@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * message is lost: its remaining chunks are ignored, and the next first chunk begins a new message. If a client leaves
  * before it has sent all chunks, the message is discarded; the client resubmits it on its next connection.
  */
-final class ChunkReassembler {
+public final class ChunkReassembler {
     /** The maximum number of characters per client. A larger message could not be decompressed. */
     private static final int MAX_CHARACTERS = 2 * OpCompressor.MAX_UNPACKED;
 
@@ -80,7 +80,7 @@ final class ChunkReassembler {
      *
      * @return the number of chunks of its incomplete message
      */
-    int left(String clientId) {
+    public int left(String clientId) {
         Partial partial = partials.remove(clientId);
         return partial == null || partial.broken ? 0 : partial.slices.size();
     }
@@ -105,8 +105,7 @@ final class ChunkReassembler {
     }
 
     /** Returns the chunks in the summary format, or null if there are none. */
-    @Nullable
-    String write() {
+    public @Nullable String write() {
         List<JsonValue> pairs = new ArrayList<>();
         partials.forEach((clientId, partial) -> {
             if (!partial.broken && !partial.slices.isEmpty()) {

@@ -49,9 +49,9 @@ import org.jspecify.annotations.Nullable;
  *   #8 join a2  waits for the leave of a1
  *   #9 leave a1 ready: CONNECTED, nothing to resubmit
  */
-final class Connection {
+public final class Connection {
     /** The code of failures after which the document has to be loaded again. */
-    static final int GONE = 410;
+    public static final int GONE = 410;
 
     final Nacks nacks;
     final Deferrals deferrals;
@@ -65,14 +65,14 @@ final class Connection {
     private @Nullable DocumentService service;
     @Nullable
     Outcome<? super ContainerRuntime> loading;
-    boolean wanted;
+    public boolean wanted;
     /* Whether another container replaces this one soon, which stays offline until then. */
-    boolean outdated;
+    public boolean outdated;
     private boolean readOnly;
     /** The scopes of the last connection, or those of the token before the first. */
-    List<String> scopes = Scopes.ALL;
+    public List<String> scopes = Scopes.ALL;
     /** The same for the user. */
-    JsonObject user = JsonObject.EMPTY;
+    public JsonObject user = JsonObject.EMPTY;
     private @Nullable ConnectionAttempt attempt;
     private @Nullable Subscription timer;
     boolean refreshToken;
@@ -108,27 +108,26 @@ final class Connection {
         user = document.user();
     }
 
-    ConnectionState state() {
+    public ConnectionState state() {
         return state;
     }
 
     /** Returns the client id of the current connection, or null if the service has not accepted one. */
-    @Nullable
-    String clientId() {
+    public @Nullable String clientId() {
         return attempt == null ? null : attempt.clientId;
     }
 
     /** Returns whether operations can be sent now. */
-    boolean sends() {
+    public boolean sends() {
         return state == ConnectionState.CONNECTED && attempt != null && attempt.writes;
     }
 
     /** Returns whether the service denied write access on the last connection, or the token does before the first. */
-    boolean readOnly() {
+    public boolean readOnly() {
         return readOnly;
     }
 
-    void setReadOnly(boolean denied) {
+    public void setReadOnly(boolean denied) {
         boolean before = container.readOnly();
         readOnly = denied;
         if (container.readOnly() != before) {
@@ -145,7 +144,7 @@ final class Connection {
     }
 
     /** Closes the connection without a reconnect. */
-    void disconnect(String reason) {
+    public void disconnect(String reason) {
         wanted = false;
         stopTimer();
         if (attempt != null) {
@@ -154,14 +153,14 @@ final class Connection {
     }
 
     /** Disconnects for good, because another container replaces this one. */
-    void outdate(String reason) {
+    public void outdate(String reason) {
         outdated = true;
         disconnect(reason);
         container.deltas.stop();
     }
 
     /** Closes the container permanently. */
-    void close(Failure failure) {
+    public void close(Failure failure) {
         if (state == ConnectionState.CLOSED) {
             return;
         }
@@ -215,7 +214,7 @@ final class Connection {
     }
 
     /** Closes the current connection and opens another one after the back-off. */
-    void reconnect(Failure failure) {
+    public void reconnect(Failure failure) {
         reconnect(failure, -1);
     }
 
@@ -243,18 +242,18 @@ final class Connection {
     }
 
     /** Resets the back-off, because an operation sent on this connection was acknowledged. */
-    void progress() {
+    public void progress() {
         backoff.reset();
         nacks.progress();
     }
 
     /** Returns the client sequence number of the next message. */
-    int nextClientSequenceNumber() {
+    public int nextClientSequenceNumber() {
         return attempt == null ? 1 : attempt.clientSequenceNumber + 1;
     }
 
     /** Assigns client sequence numbers to messages and sends them as one batch. */
-    void send(List<OutboundMessage> outbound, int referenceSequenceNumber) {
+    public void send(List<OutboundMessage> outbound, int referenceSequenceNumber) {
         if (attempt == null) {
             throw new IllegalStateException("not connected");
         }
@@ -295,7 +294,7 @@ final class Connection {
     }
 
     /** Called when a message has been processed. */
-    void advanced() {
+    public void advanced() {
         deferrals.update();
         if (state == ConnectionState.CATCHING_UP && attempt != null) {
             attempt.proceed();
@@ -319,7 +318,7 @@ final class Connection {
     }
 
     /** Called when the recorded messages cannot be read. */
-    void unreadable(Failure failure) {
+    public void unreadable(Failure failure) {
         Outcome<? super ContainerRuntime> loaded = loading;
         loading = null;
         if (loaded == null && failure.code() == GONE && container.replace()) {

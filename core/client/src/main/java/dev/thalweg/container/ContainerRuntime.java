@@ -25,36 +25,35 @@ import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link Container}. It holds the parts of a client, which find each other through it. */
 public final class ContainerRuntime implements Container {
-    final ContainerServices services;
+    public final ContainerServices services;
     /** The channel types of the program and of the schema. */
-    final ChannelTypes types;
-    final Events events;
-    final QuorumState quorum;
+    public final ChannelTypes types;
+    public final Events events;
+    public final QuorumState quorum;
     final AudienceState audience;
-    final Connection connection;
-    final LogIdentity history;
-    final DeltaManager deltas;
-    final Inbound inbound;
-    final Submissions submissions;
-    final DocumentParts parts;
-    final DataStores stores;
-    final SummaryWriter writer;
+    public final Connection connection;
+    public final LogIdentity history;
+    public final DeltaManager deltas;
+    public final Inbound inbound;
+    public final Submissions submissions;
+    public final DocumentParts parts;
+    public final DataStores stores;
+    public final SummaryWriter writer;
     final Summarizer summarizer;
-    final Election election;
+    public final Election election;
     final NoopScheduler noops;
     final Signals signals;
-    final IncomingRestores restores = new IncomingRestores(this);
+    public final IncomingRestores restores = new IncomingRestores(this);
     /** Why this container has replaced another one, or null if it has not. */
-    Replacement.@Nullable Cause cause;
+    public Replacement.@Nullable Cause cause;
     /** The initial objects that the program uses. */
-    ContainerSchema schema;
+    public ContainerSchema schema;
     /** Null unless the container is kept in a store on the device, or its pending edits in a tab. */
-    @Nullable
-    StoreHooks store;
+    public @Nullable StoreHooks store;
     /** Whether it is a draft, and whether that is being merged. See {@link OpenDraft}. */
-    boolean draft;
-    boolean merging;
-    final InitialObjects initial = new InitialObjects(this);
+    public boolean draft;
+    public boolean merging;
+    public final InitialObjects initial = new InitialObjects(this);
     private final Attaching attaching = new Attaching(this);
     @Nullable
     Runnable replace;
@@ -236,7 +235,7 @@ public final class ContainerRuntime implements Container {
         }
     }
 
-    void replaceWith(Listener<? super Replacement> listener) {
+    public void replaceWith(Listener<? super Replacement> listener) {
         Replacing replacing = new Replacing(this, listener);
         replace = replacing::start;
     }
@@ -453,7 +452,7 @@ public final class ContainerRuntime implements Container {
      *
      * @param loading receives the container when all of them have been processed, or null
      */
-    void begin(DocumentService document, @Nullable SummaryBase base, int minimumSequenceNumber,
+    public void begin(DocumentService document, @Nullable SummaryBase base, int minimumSequenceNumber,
             List<SequencedMessage> logTail, @Nullable Outcome<? super ContainerRuntime> loading) {
         service = document;
         connection.start(document, loading);
@@ -471,7 +470,7 @@ public final class ContainerRuntime implements Container {
     }
 
     /** Returns whether edits are accepted. */
-    boolean writable() {
+    public boolean writable() {
         return !disposed() && !readOnly() && !merging;
     }
 
@@ -495,7 +494,7 @@ public final class ContainerRuntime implements Container {
         }
     }
 
-    DocumentService service() {
+    public DocumentService service() {
         DocumentService present = service;
         if (present == null) {
             throw new IllegalStateException("the document is detached: attach it first");

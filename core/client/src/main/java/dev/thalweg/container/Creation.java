@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Adds channels and data stores to a document. */
-final class Creation {
+public final class Creation {
     private Creation() {}
 
     /** Adds a channel to the root data store. */
@@ -72,7 +72,7 @@ final class Creation {
     }
 
     /** Returns an operation of the runtime as JSON. */
-    static String envelope(String type, JsonObject contents) {
+    public static String envelope(String type, JsonObject contents) {
         return JsonObject.builder().put("type", type).put("contents", contents).build().toJson();
     }
 }

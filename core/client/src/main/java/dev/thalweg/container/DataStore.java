@@ -8,9 +8,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A data store: a group of channels with a common id. Its purpose is defined by the programs that use it. */
-final class DataStore {
+public final class DataStore {
     /** Whether this client has created it for a missing initial object, without an edit of the application. */
-    boolean addsPart;
+    public boolean addsPart;
     private final String id;
     private final Map<String, Channel> channels = new LinkedHashMap<>();
     private String component;
@@ -24,27 +24,26 @@ final class DataStore {
      * @param createdAt the sequence number at which it was added to the document, or -1 if other clients cannot see it
      *                  yet
      */
-    DataStore(String id, String component, int createdAt) {
+    public DataStore(String id, String component, int createdAt) {
         this.id = id;
         this.component = component;
         this.changedAt = createdAt;
     }
 
-    String id() {
+    public String id() {
         return id;
     }
 
     /** Returns the channels by id, in the order in which they were added. */
-    Map<String, Channel> channels() {
+    public Map<String, Channel> channels() {
         return channels;
     }
 
-    @Nullable
-    Channel channel(String channelId) {
+    public @Nullable Channel channel(String channelId) {
         return channels.get(channelId);
     }
 
-    void add(Channel channel) {
+    public void add(Channel channel) {
         channels.put(channel.id(), channel);
     }
 
@@ -56,17 +55,17 @@ final class DataStore {
     }
 
     /** Returns the content of its {@code .component}. */
-    String component() {
+    public String component() {
         return component;
     }
 
     /** Returns the sequence number at which its {@code .component} was last changed. */
-    int changedAt() {
+    public int changedAt() {
         return changedAt;
     }
 
     /** Returns whether other clients can see the data store. */
-    boolean attached() {
+    public boolean attached() {
         return changedAt >= 0;
     }
 
@@ -86,7 +85,7 @@ final class DataStore {
     }
 
     /** Returns the sequence number of the last such operation, or 0 if there was none. */
-    int unsupportedChangeAt() {
+    public int unsupportedChangeAt() {
         return unsupportedChangeAt;
     }
 

@@ -27,12 +27,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The data stores of a document, by id and alias. Dispatches operations to their channels. */
-final class DataStores implements PendingOp.Owner {
+public final class DataStores implements PendingOp.Owner {
     private static final ChannelAttributes NO_ATTRIBUTES = new ChannelAttributes("", "", "");
 
     /** Whether the channels that are added now may be loaded when they are first used. */
     boolean lazy;
-    final ChannelIds channelIds;
+    public final ChannelIds channelIds;
     private final ContainerRuntime container;
     /* A unique id for this replica; see `ChannelType.create`. */
     private final String replica;
@@ -55,16 +55,16 @@ final class DataStores implements PendingOp.Owner {
     }
 
     /** Returns the data stores by id, in the order in which they were added. */
-    Map<String, DataStore> all() {
+    public Map<String, DataStore> all() {
         return stores;
     }
 
     /** Returns the ids of data stores by alias. */
-    Map<String, String> aliases() {
+    public Map<String, String> aliases() {
         return aliases;
     }
 
-    void add(DataStore store) {
+    public void add(DataStore store) {
         stores.put(store.id(), store);
     }
 
@@ -105,8 +105,7 @@ final class DataStores implements PendingOp.Owner {
         return observers.add(listener);
     }
 
-    @Nullable
-    Channel of(@Nullable SharedObject<?, ?> object) {
+    public @Nullable Channel of(@Nullable SharedObject<?, ?> object) {
         return byObject.get(object);
     }
 
@@ -132,8 +131,7 @@ final class DataStores implements PendingOp.Owner {
     }
 
     /** Returns the channel at a handle's path, or null if there is none. */
-    @Nullable
-    Channel resolve(String path) {
+    public @Nullable Channel resolve(String path) {
         int slash = path.indexOf('/', 1);
         if (!path.startsWith("/") || slash < 0) {
             return null;
@@ -164,7 +162,7 @@ final class DataStores implements PendingOp.Owner {
      *
      * @throws ProtocolException if the operation is invalid or refers to an unknown data store or channel
      */
-    void process(JsonValue contents, OperationContext context) throws ProtocolException {
+    public void process(JsonValue contents, OperationContext context) throws ProtocolException {
         JsonObject outer = JsonCasts.object(contents, "component");
         String address = outer.string("address");
         DataStore store = stores.get(address);
@@ -200,7 +198,7 @@ final class DataStores implements PendingOp.Owner {
     }
 
     /** Adds another client's new data store. */
-    void attach(JsonValue contents, OperationContext context) throws ProtocolException {
+    public void attach(JsonValue contents, OperationContext context) throws ProtocolException {
         JsonObject attach = JsonCasts.object(contents, "attach");
         String id = attach.string("id");
         if (stores.containsKey(id)) {
@@ -339,7 +337,7 @@ final class DataStores implements PendingOp.Owner {
         }
     }
 
-    void memberLeft(String clientId, int sequenceNumber) {
+    public void memberLeft(String clientId, int sequenceNumber) {
         for (Channel channel : channels()) {
             channel.memberLeft(clientId, sequenceNumber);
         }
@@ -373,8 +371,7 @@ final class DataStores implements PendingOp.Owner {
      * Lets channels forget the edits that all clients have seen. Returns why a channel that has changed after a summary
      * cannot be summarized now, or null if all can.
      */
-    @Nullable
-    String prepareSummary(int previous) {
+    public @Nullable String prepareSummary(int previous) {
         for (Channel channel : channels()) {
             if (channel.isDeferred()) {
                 continue;
@@ -394,13 +391,13 @@ final class DataStores implements PendingOp.Owner {
     }
 
     /** Returns the content of {@code .aliases}. */
-    String writeAliases() {
+    public String writeAliases() {
         List<JsonValue> pairs = new ArrayList<>();
         aliases.forEach((alias, id) -> pairs.add(JsonArray.of(JsonValue.of(alias), JsonValue.of(id))));
         return new JsonArray(pairs).toJson();
     }
 
-    List<Channel> channels() {
+    public List<Channel> channels() {
         List<Channel> all = new ArrayList<>();
         for (DataStore store : stores.values()) {
             all.addAll(store.channels().values());

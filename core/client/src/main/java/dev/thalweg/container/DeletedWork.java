@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * The cost follows what the message has erased. Only if that leads to a channel with pending edits is the document searched
  * for another handle.
  */
-final class DeletedWork {
+public final class DeletedWork {
     private final ContainerRuntime container;
     private final Returns returns;
     /* Includes the channels that have pending edits and are no initial objects. */
@@ -90,7 +90,7 @@ final class DeletedWork {
     }
 
     /** Makes the tests of the edits that were found look at the present state. */
-    void renew() {
+    public void renew() {
         reachable = null;
     }
 
@@ -224,7 +224,7 @@ final class DeletedWork {
     }
 
     /** Returns whether no handle leads to a channel, as of the last {@link #renew}. */
-    boolean isDetached(Channel channel) {
+    public boolean isDetached(Channel channel) {
         if (reachable == null) {
             reachable = new HashSet<>(withTargets(container.initial.all().values()));
         }

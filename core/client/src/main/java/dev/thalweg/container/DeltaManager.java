@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>On a new connection, no message is processed until the service has shown that it continues the same {@link LogIdentity}.
  * The request for missed messages begins with the last processed one, so that this takes no additional round trip.
  */
-final class DeltaManager {
+public final class DeltaManager {
     /** Receives the ordered messages. */
     interface Handler {
         /**
@@ -112,12 +112,12 @@ final class DeltaManager {
     }
 
     /** Returns the last processed sequence number. */
-    int sequenceNumber() {
+    public int sequenceNumber() {
         return last;
     }
 
     /** What every writer has processed, as far as is known. */
-    int minimumSequenceNumber() {
+    public int minimumSequenceNumber() {
         return minimum;
     }
 
@@ -132,7 +132,7 @@ final class DeltaManager {
     }
 
     /** Processes received messages, or buffers them if earlier ones are missing. */
-    void receive(List<SequencedMessage> messages) {
+    public void receive(List<SequencedMessage> messages) {
         runs.run(() -> processOrBuffer(messages));
     }
 
@@ -156,7 +156,7 @@ final class DeltaManager {
     }
 
     /** Processes the next message without a connection. The caller has checked that it continues the history. */
-    void receiveChecked(SequencedMessage message) {
+    public void receiveChecked(SequencedMessage message) {
         if (!stopped) {
             process(message);
         }
@@ -203,7 +203,7 @@ final class DeltaManager {
     }
 
     /** Pauses processing until the result is cancelled, which may be done twice. Received messages are buffered. */
-    Subscription hold() {
+    public Subscription hold() {
         pauses++;
         boolean[] released = {false};
         return () -> {

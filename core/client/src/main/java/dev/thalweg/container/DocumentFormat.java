@@ -11,23 +11,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The names and metadata of the document format that {@code fluid-framework} 2.x writes with compatibility mode 2. */
-final class DocumentFormat {
+public final class DocumentFormat {
     /** The id of the data store with the initial objects. */
     static final String ROOT_STORE = "A";
     /** Its alias. */
-    static final String ROOT_ALIAS = "rootDOId";
+    public static final String ROOT_ALIAS = "rootDOId";
 
-    static final String CHANNELS = ".channels";
-    static final String COMPONENT = ".component";
-    static final String ATTRIBUTES = ".attributes";
-    static final String METADATA = ".metadata";
-    static final String ALIASES = ".aliases";
-    static final String ELECTED_SUMMARIZER = ".electedSummarizer";
-    static final String RECENT_BATCHES = ".recentBatchInfo";
-    static final String ID_COMPRESSOR = ".idCompressor";
-    static final String BLOBS = ".blobs";
-    static final String CHUNKS = ".chunks";
-    static final String GC = "gc";
+    public static final String CHANNELS = ".channels";
+    public static final String COMPONENT = ".component";
+    public static final String ATTRIBUTES = ".attributes";
+    public static final String METADATA = ".metadata";
+    public static final String ALIASES = ".aliases";
+    public static final String ELECTED_SUMMARIZER = ".electedSummarizer";
+    public static final String RECENT_BATCHES = ".recentBatchInfo";
+    public static final String ID_COMPRESSOR = ".idCompressor";
+    public static final String BLOBS = ".blobs";
+    public static final String CHUNKS = ".chunks";
+    public static final String GC = "gc";
 
     /** The version of Fluid's runtime that defines this format. */
     private static final String RUNTIME_VERSION = "2.111.0";
@@ -44,7 +44,7 @@ final class DocumentFormat {
      *
      * @param packagePath the names that identify its purpose to programs
      */
-    static String component(List<String> packagePath, boolean root) {
+    public static String component(List<String> packagePath, boolean root) {
         return JsonObject.builder().put("pkg", JsonArray.ofStrings(packagePath).toJson())
                 .put("summaryFormatVersion", 2).put("isRootDataStore", root).build().toJson();
     }
@@ -55,7 +55,7 @@ final class DocumentFormat {
     }
 
     /** Returns the {@code .electedSummarizer} of a document without summaries. */
-    static String electedSummarizer() {
+    public static String electedSummarizer() {
         return JsonObject.of("electionSequenceNumber", JsonValue.of(0)).toJson();
     }
 
@@ -120,7 +120,7 @@ final class DocumentFormat {
     }
 
     /** Returns whether a document names the features that its clients must support. */
-    static boolean hasExplicitSchema(JsonObject metadata) {
+    public static boolean hasExplicitSchema(JsonObject metadata) {
         return metadata.get("documentSchema") instanceof JsonObject schema
                 && schema.get("runtime") instanceof JsonObject runtime
                 && JsonValue.of(true).equals(runtime.get("explicitSchemaControl"));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * An operation that changes the schema refers to the sequence number of the schema it is based on. If several
  * operations are based on the same schema, the first one wins and the others are ignored.
  */
-final class DocumentMetadata {
+public final class DocumentMetadata {
     private static final String SCHEMA = "documentSchema";
 
     private JsonObject metadata = JsonObject.EMPTY;
@@ -30,17 +30,17 @@ final class DocumentMetadata {
         return JsonCasts.object(JsonValue.parse(text), DocumentFormat.METADATA);
     }
 
-    void load(JsonObject loaded) {
+    public void load(JsonObject loaded) {
         metadata = loaded;
         features = features();
     }
 
-    JsonObject value() {
+    public JsonObject value() {
         return metadata;
     }
 
     /** Returns whether other metadata belongs to this document, and not to another one that has the same id. */
-    boolean sameDocument(JsonObject other) {
+    public boolean sameDocument(JsonObject other) {
         return agrees(other, "telemetryDocumentId") && agrees(other, "createContainerTimestamp");
     }
 
@@ -72,8 +72,7 @@ final class DocumentMetadata {
     }
 
     /** Returns a feature that the document uses and this program does not support, or null if there is none. */
-    @Nullable
-    String unknownFeature() {
+    public @Nullable String unknownFeature() {
         JsonObject runtime = runtime();
         for (int i = 0; runtime != null && i < runtime.size(); i++) {
             String name = runtime.name(i);
@@ -94,7 +93,7 @@ final class DocumentMetadata {
      *
      * @param last the last message that the summary covers, or null if there was none since the document was loaded
      */
-    JsonObject next(@Nullable SequencedMessage last) {
+    public JsonObject next(@Nullable SequencedMessage last) {
         metadata = DocumentFormat.nextMetadata(metadata, last);
         return metadata;
     }

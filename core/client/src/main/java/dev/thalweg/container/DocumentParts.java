@@ -8,13 +8,13 @@ import dev.thalweg.storage.SummaryNode;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a document other than its data stores. */
-final class DocumentParts {
-    final DocumentMetadata metadata;
-    final RecentBatches recent;
-    final ChunkReassembler chunks = new ChunkReassembler();
+public final class DocumentParts {
+    public final DocumentMetadata metadata;
+    public final RecentBatches recent;
+    public final ChunkReassembler chunks = new ChunkReassembler();
     /* Null if the program has no ID compressor. */
-    final @Nullable IdCompressor ids;
-    final AttachmentBlobs blobs;
+    public final @Nullable IdCompressor ids;
+    public final AttachmentBlobs blobs;
 
     DocumentParts(DocumentMetadata metadata, RecentBatches recent, @Nullable IdCompressor ids, AttachmentBlobs blobs) {
         this.metadata = metadata;

@@ -89,7 +89,7 @@ public final class DocumentVersions {
                 Outcome.then(outcome, state -> open(state, schema, outcome)));
     }
 
-    static void find(DocumentService document, int sequenceNumber, Outcome<EarlierVersion> outcome) {
+    public static void find(DocumentService document, int sequenceNumber, Outcome<EarlierVersion> outcome) {
         document.history(HistoryRequest.POINT, JsonObject.of("sequenceNumber", JsonValue.of(sequenceNumber)),
                 Outcome.then(outcome, point -> outcome.succeeded(new EarlierVersion(document,
                         point.get("summary") instanceof JsonString commit ? commit.value() : "", sequenceNumber))));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Some services store messages that follow a summary with it, and call the result another summary. These belong to the
  * version; the service is asked for those that are missing between them.
  */
-final class EarlierVersion implements DocumentService {
+public final class EarlierVersion implements DocumentService {
     /* Whether it is a point in the history. */
     private final boolean point;
     private final DocumentService document;

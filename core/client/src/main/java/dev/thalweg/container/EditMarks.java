@@ -9,7 +9,7 @@ import dev.thalweg.protocol.MessageBody;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Marks} of a pending edit, which all its resubmissions share. They are the last member of its envelope. */
-final class EditMarks {
+public final class EditMarks {
     private static final String MEMBER = ",\"marks\":";
 
     JsonObject value;
@@ -19,7 +19,7 @@ final class EditMarks {
     }
 
     /** Returns the marks in an envelope. */
-    static JsonObject in(JsonObject envelope) {
+    public static JsonObject in(JsonObject envelope) {
         return envelope.get("marks") instanceof JsonObject marks ? marks : JsonObject.EMPTY;
     }
 

@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  * summaries therefore reconnects, which moves it to the end of the order. While the service writes the summaries,
  * the clients without a policy or with {@link FallbackSummaries} do not take part.
  */
-final class Election {
+public final class Election {
     /** The first word in the environment of clients that use this library. */
-    static final String ENVIRONMENT = "thalweg";
+    public static final String ENVIRONMENT = "thalweg";
 
     /** The environment of clients that write summaries automatically. */
-    static final String SUMMARIES = ENVIRONMENT + "; summaries";
+    public static final String SUMMARIES = ENVIRONMENT + "; summaries";
 
     /** The environment of clients that do so only while the service writes none. */
-    static final String FALLBACK = ENVIRONMENT + "; fallback summaries";
+    public static final String FALLBACK = ENVIRONMENT + "; fallback summaries";
 
     /** The number of operations without a summary after which a client that writes none gives up the election. */
     private static final int MAX_OPERATIONS_WITHOUT_SUMMARY = 1_000;
@@ -35,24 +35,24 @@ final class Election {
     /* The client id of the connection on which the service has taken over. The next one may lead to another service. */
     private @Nullable String relieved;
 
-    Election(ContainerRuntime container) {
+    public Election(ContainerRuntime container) {
         this.container = container;
     }
 
     /** Called when an operation has been processed. */
-    void operation() {
+    public void operation() {
         if (++operations >= MAX_OPERATIONS_WITHOUT_SUMMARY && operations % MAX_OPERATIONS_WITHOUT_SUMMARY == 0) {
             handOver();
         }
     }
 
     /** Called when the service has accepted a summary. */
-    void summarized() {
+    public void summarized() {
         operations = 0;
     }
 
     /** Called when the service announces whether it writes the summaries. */
-    void serviceWrites(boolean writes) {
+    public void serviceWrites(boolean writes) {
         relieved = writes ? container.connection.clientId() : null;
         resumed.run();
     }

@@ -7,7 +7,7 @@ import dev.thalweg.platform.Timers;
 import dev.thalweg.platform.internal.Throwables;
 
 /** The listeners of a container. Exceptions of listeners are reported as events and do not affect the container. */
-final class Events {
+public final class Events {
     final Listeners<Boolean> readOnly = new Listeners<>();
     final Listeners<UnsentEdit> refused = new Listeners<>();
     final Listeners<RejectedEdit> rejected = new Listeners<>();
@@ -30,7 +30,7 @@ final class Events {
         }
     }
 
-    void readOnlyChanged(boolean value) {
+    public void readOnlyChanged(boolean value) {
         try {
             readOnly.tell(value);
         } catch (Throwable e) {
@@ -47,7 +47,7 @@ final class Events {
     }
 
     /** Reports an exception of a listener. The platform reports errors and checked exceptions, which have no event. */
-    void failed(Throwable failure) {
+    public void failed(Throwable failure) {
         if (!(failure instanceof RuntimeException unchecked)) {
             Throwables.rethrowLater(timers, failure);
             return;

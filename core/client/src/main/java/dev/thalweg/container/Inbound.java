@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Dispatches sequenced messages to the parts of the container. An invalid message is reported and ignored, which is
  * consistent because all replicas do so.
  */
-final class Inbound implements DeltaManager.Handler {
+public final class Inbound implements DeltaManager.Handler {
     /** Takes over two steps for other clients' operations, and sees what fails. Only the service's replica has one. */
-    interface Interceptor {
+    public interface Interceptor {
         /** Replaces {@link MessageDecoder#decode}. */
         MessageDecoder.Content decode(SequencedMessage message, String clientId) throws ProtocolException;
 
@@ -33,10 +33,9 @@ final class Inbound implements DeltaManager.Handler {
         void quarantined(ProtocolException cause);
     }
 
-    @Nullable
-    Interceptor interceptor;
+    public @Nullable Interceptor interceptor;
     /** The sequence number of the latest edit of another client, or else of the summary that was loaded. */
-    int remoteEditAt;
+    public int remoteEditAt;
     private final ContainerRuntime container;
     private @Nullable String openBatch;
     private final List<Runnable> delayed = new ArrayList<>();
@@ -50,7 +49,7 @@ final class Inbound implements DeltaManager.Handler {
      * Returns whether a batch of several messages, or of several chunks from this client, has been processed only
      * partially.
      */
-    boolean insideBatch() {
+    public boolean insideBatch() {
         return openBatch != null || container.submissions.insideChunks();
     }
 
@@ -58,7 +57,7 @@ final class Inbound implements DeltaManager.Handler {
      * Runs a task after the current message has been processed, or after all pending operations have been resubmitted.
      * If neither is in progress, it runs immediately.
      */
-    void afterMessage(Runnable work) {
+    public void afterMessage(Runnable work) {
         if (processing) {
             delayed.add(work);
         } else {
@@ -113,7 +112,7 @@ final class Inbound implements DeltaManager.Handler {
     }
 
     /** Runs work during which {@link #afterMessage} delays tasks. */
-    void withDelayedTasks(Runnable work) {
+    public void withDelayedTasks(Runnable work) {
         processing = true;
         try {
             work.run();
@@ -288,7 +287,7 @@ final class Inbound implements DeltaManager.Handler {
     }
 
     /** Applies an operation that is not pending in any part of the container. */
-    void apply(MessageDecoder.Envelope envelope, OperationContext context) {
+    public void apply(MessageDecoder.Envelope envelope, OperationContext context) {
         try {
             envelope(envelope, context);
         } catch (ProtocolException e) {

@@ -16,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Tells data structures which operations belong to a restore, because that matters for their undo. */
-final class IncomingRestores {
+public final class IncomingRestores {
     /** The id of this client's user, once it has been connected. */
     @Nullable
     String userId;
@@ -50,7 +50,7 @@ final class IncomingRestores {
     }
 
     /** See {@link UndoKernel#reconcile}. Must be called while the tasks of listeners are delayed. */
-    boolean reconcile() {
+    public boolean reconcile() {
         boolean changed = false;
         for (Channel channel : container.submissions.count() == 0 ? List.<Channel>of() : container.stores.channels()) {
             changed |= reconcile(channel);
@@ -80,7 +80,7 @@ final class IncomingRestores {
     }
 
     /** Does the same before a rebase, but cancels no removal with its undo, because another client may have sent it. */
-    void followCopies() {
+    public void followCopies() {
         for (Channel channel : container.stores.channels()) {
             SharedObject<?, ?> object = edited(channel);
             if (object != null && ChannelDriver.positional(object) instanceof Survivors.Source source) {

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * a data store that is never attached, so no summary has it. When the alias is sequenced, the placeholder replaces the
  * channel of the aliased data store, which is as empty. So the application's references, listeners and undo stay valid.
  */
-final class InitialObjects {
-    static final String ALIAS = "part:";
+public final class InitialObjects {
+    public static final String ALIAS = "part:";
     static final String CHANNEL_ID = "part";
 
     private final ContainerRuntime container;
@@ -31,7 +31,7 @@ final class InitialObjects {
     }
 
     /** Returns the key of the initial object that an alias adds, or else the alias. */
-    static String keyOf(String alias) {
+    public static String keyOf(String alias) {
         return alias.startsWith(ALIAS) ? alias.substring(ALIAS.length()) : alias;
     }
 
@@ -76,14 +76,14 @@ final class InitialObjects {
     }
 
     /** Returns the keys of the objects that the schema has and the document lacks. */
-    List<String> missing() {
+    public List<String> missing() {
         List<String> keys = new ArrayList<>(container.schema.objects().keySet());
         keys.removeIf(key -> !lacks(key));
         return keys;
     }
 
     /** Returns the keys of the document's objects, also of those with unknown types. */
-    List<String> present() {
+    public List<String> present() {
         List<String> keys = new ArrayList<>(objects.keySet());
         keys.removeIf(this::lacks);
         return keys;
@@ -95,7 +95,7 @@ final class InitialObjects {
     }
 
     /** Returns the objects with the placeholders, which are created when they are first needed. */
-    Map<String, Channel> all() {
+    public Map<String, Channel> all() {
         container.schema.objects().forEach((key, type) -> {
             if (objects.containsKey(key)) {
                 return;

@@ -9,14 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether one operation destroys what its author has not seen. Clients and the service use the same rules. */
-class LateCheck implements Effects {
+public class LateCheck implements Effects {
     /** The codes of the rejections. */
     static final String REMOVAL = "late-removal";
     static final String MOVE = "late-move";
     static final String WRITE = "late-write";
 
     /** What the author of an operation has not seen. */
-    interface Missed {
+    public interface Missed {
         /** Returns whether there can be anything. */
         boolean any();
 
@@ -36,7 +36,7 @@ class LateCheck implements Effects {
     private @Nullable String code;
 
     /** @param edited the same channel in the container that shows the operation's effect */
-    LateCheck(Channel channel, JsonObject marks, Missed missed, Channel edited) {
+    public LateCheck(Channel channel, JsonObject marks, Missed missed, Channel edited) {
         this.edited = edited;
         this.channel = channel;
         this.marks = marks;
@@ -44,15 +44,14 @@ class LateCheck implements Effects {
     }
 
     /** Returns the text of a rejection for its author. */
-    static String reason(String code) {
+    public static String reason(String code) {
         return code.equals(WRITE) ? "Another user has changed this value in the meantime"
                 : code.equals(MOVE) ? "Another user has moved or removed the destination of this move"
                         : "Another user has edited what this change would remove";
     }
 
     /** Returns why the operation must not be stored, or null. Its whole batch must have been applied. */
-    @Nullable
-    String code() {
+    public @Nullable String code() {
         for (Channel each : endangered) {
             if (code == null && isDetached(each)) {
                 code = REMOVAL;
@@ -62,7 +61,7 @@ class LateCheck implements Effects {
     }
 
     /** Returns whether no handle leads to a channel after the batch. */
-    boolean isDetached(Channel endangered) {
+    public boolean isDetached(Channel endangered) {
         return edited.lacksHandleTo(endangered.path());
     }
 

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * the later ones as well. A rebase forgets what a batch has missed. So the batches are checked before each, and a late one
  * gets a mark, which a store keeps until the batch can be withdrawn.
  */
-final class LateEdits {
-    final ReceivedEdits received;
+public final class LateEdits {
+    public final ReceivedEdits received;
     /** The sequence number up to which the pending edits have seen all others, or were checked against them. */
     int seen;
     /** Whether a late edit comes from a store, which lacks what that has missed. */
@@ -127,8 +127,7 @@ final class LateEdits {
     }
 
     /** Returns the code of the oldest pending edit that is marked as late, or null. */
-    @Nullable
-    String code() {
+    public @Nullable String code() {
         for (PendingBatch batch : marked ? batches() : List.<PendingBatch>of()) {
             String code = code(batch);
             if (code != null) {

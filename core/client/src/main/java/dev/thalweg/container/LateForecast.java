@@ -46,7 +46,7 @@ final class LateForecast {
         }
         LateCheck check = new LateCheck(channel, EditMarks.in(operation.envelope()), missed, channel) {
             @Override
-            boolean isDetached(Channel endangered) {
+            public boolean isDetached(Channel endangered) {
                 return !container.initial.all().containsValue(endangered) && !mayMoveHandles();
             }
         };

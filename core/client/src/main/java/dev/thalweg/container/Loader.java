@@ -27,7 +27,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the initial objects of a new document, or loads an existing document. */
-final class Loader {
+public final class Loader {
     private final ContainerServices services;
     private final String documentId;
     private final ContainerSchema schema;
@@ -48,7 +48,7 @@ final class Loader {
     }
 
     /** Creates the initial objects of a new document. */
-    static ContainerRuntime create(ContainerServices services, ContainerSchema schema) {
+    public static ContainerRuntime create(ContainerServices services, ContainerSchema schema) {
         ContainerRuntime container = new ContainerRuntime(services, schema);
         DataStore root = new DataStore(DocumentFormat.ROOT_STORE, DocumentFormat.rootComponent(), 0);
         container.stores.add(root);
@@ -72,7 +72,7 @@ final class Loader {
     }
 
     /** Does the work of {@link Container#load}. */
-    static void load(ContainerServices services, String documentId, ContainerSchema schema,
+    public static void load(ContainerServices services, String documentId, ContainerSchema schema,
             Outcome<? super ContainerRuntime> outcome) {
         new Loader(services, documentId, schema, outcome).load();
     }
@@ -140,7 +140,7 @@ final class Loader {
     }
 
     /** Returns a container with the state of a summary, which has not begun to process messages. */
-    static ContainerRuntime read(ContainerServices services, ContainerSchema schema, StoredSummary stored)
+    public static ContainerRuntime read(ContainerServices services, ContainerSchema schema, StoredSummary stored)
             throws ProtocolException {
         return read(services, schema, stored, false);
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Histories never join again after they have parted, so it suffices to compare the last processed message. A container
  * that has processed none compares the summary that it began with.
  */
-final class LogIdentity {
+public final class LogIdentity {
     /**
      * For how long a response of the service vouches for the next request, in milliseconds. Without it, opening a
      * document and reading consecutive pages would take additional requests.
@@ -47,18 +47,16 @@ final class LogIdentity {
         confirm();
     }
 
-    @Nullable
-    SummaryBase base() {
+    public @Nullable SummaryBase base() {
         return base;
     }
 
-    void processed(SequencedMessage message) {
+    public void processed(SequencedMessage message) {
         last = message;
     }
 
     /** Returns the last processed message, or null if there was none. */
-    @Nullable
-    SequencedMessage last() {
+    public @Nullable SequencedMessage last() {
         return last;
     }
 
@@ -81,7 +79,7 @@ final class LogIdentity {
      * Returns whether two messages with the same sequence number are the same. Like Fluid's client, it ignores their
      * contents, which services may store in another form than they broadcast.
      */
-    static boolean same(SequencedMessage one, SequencedMessage other) {
+    public static boolean same(SequencedMessage one, SequencedMessage other) {
         return one.timestamp() == other.timestamp() && one.type() == other.type()
                 && Objects.equals(one.clientId(), other.clientId())
                 && one.referenceSequenceNumber() == other.referenceSequenceNumber()
@@ -131,7 +129,7 @@ final class LogIdentity {
         return metadata.sameDocument(metadataOf(latest));
     }
 
-    static JsonObject metadataOf(StoredSummary summary) throws ProtocolException {
+    public static JsonObject metadataOf(StoredSummary summary) throws ProtocolException {
         return DocumentMetadata.read(CompressedSummary.expand(summary.tree()));
     }
 }

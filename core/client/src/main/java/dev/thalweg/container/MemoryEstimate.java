@@ -12,7 +12,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.SummaryNode;
 
 /** Estimates how many bytes of a JVM's heap data takes in a replica. It parses nothing. */
-final class MemoryEstimate {
+public final class MemoryEstimate {
     private static final int PER_CHARACTER = 2;
     /* For each member, element, array or object. */
     private static final int PER_VALUE = 48;
@@ -57,12 +57,12 @@ final class MemoryEstimate {
         return bytes;
     }
 
-    static long of(SequencedMessage message) {
+    public static long of(SequencedMessage message) {
         RawJson contents = message.contents();
         return contents == null ? 0 : Math.max(PER_MESSAGE, of(contents.text()) - ENVELOPE);
     }
 
-    static long of(SummaryNode.Tree tree) {
+    public static long of(SummaryNode.Tree tree) {
         long bytes = PER_FOLDER;
         for (SummaryNode node : tree.entries().values()) {
             if (node instanceof SummaryNode.Tree folder) {

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Decodes messages: reassembles chunks, decompresses the contents, and splits groups into operations. The reverse of
  * {@link OutboundMessage#batch}.
  */
-final class MessageDecoder {
+public final class MessageDecoder {
     /** The result of decoding a message. */
-    sealed interface Content {
+    public sealed interface Content {
         /**
          * The operations of a message.
          *
@@ -44,7 +44,7 @@ final class MessageDecoder {
      * @param value    an object with {@code type} and {@code contents}
      * @param metadata its metadata, possibly empty
      */
-    record Envelope(JsonValue value, JsonObject metadata) {}
+    public record Envelope(JsonValue value, JsonObject metadata) {}
 
     /**
      * The batch metadata of a message.
@@ -54,10 +54,10 @@ final class MessageDecoder {
      * @param batchCount the number of consecutive stored batches that were joined, see {@link StoredBatch}
      * @param metadata   all of it
      */
-    record Marks(@Nullable Boolean batch, @Nullable String batchId, int batchCount, JsonObject metadata) {
-        static final Marks NONE = new Marks(null, null, 1);
+    public record Marks(@Nullable Boolean batch, @Nullable String batchId, int batchCount, JsonObject metadata) {
+        public static final Marks NONE = new Marks(null, null, 1);
 
-        Marks(@Nullable Boolean batch, @Nullable String batchId, int batchCount) {
+        public Marks(@Nullable Boolean batch, @Nullable String batchId, int batchCount) {
             this(batch, batchId, batchCount, JsonObject.EMPTY);
         }
 
@@ -71,7 +71,7 @@ final class MessageDecoder {
     private MessageDecoder() {}
 
     /** Returns the batch metadata of a message, even if its contents cannot be decoded. Unknown metadata is ignored. */
-    static Marks marks(SequencedMessage message) {
+    public static Marks marks(SequencedMessage message) {
         return Marks.of(metadata(message));
     }
 
@@ -81,12 +81,13 @@ final class MessageDecoder {
      * @param chunks the incomplete messages
      * @throws ProtocolException if the message is invalid
      */
-    static Content decode(SequencedMessage message, String clientId, ChunkReassembler chunks) throws ProtocolException {
+    public static Content decode(SequencedMessage message, String clientId, ChunkReassembler chunks)
+            throws ProtocolException {
         return decode(message, clientId, chunks, null);
     }
 
     /** Does the same, and lets a meter decompress it. */
-    static Content decode(SequencedMessage message, String clientId, ChunkReassembler chunks,
+    public static Content decode(SequencedMessage message, String clientId, ChunkReassembler chunks,
             OpCompressor.@Nullable Meter meter) throws ProtocolException {
         if (message.type() != MessageType.OP) {
             throw new ProtocolException("expected a runtime operation, was " + message.type().wireName());

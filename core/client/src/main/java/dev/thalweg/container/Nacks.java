@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Reacts to nacks. The service ignores everything after a refused message, so the pending batches are sent again, except
  * for a rejected one, which is withdrawn. That happens on a new connection, unless the service lets this one resume.
  */
-final class Nacks {
-    static final int TOO_LARGE = 413;
+public final class Nacks {
+    public static final int TOO_LARGE = 413;
 
     private final ContainerRuntime container;
     private final Connection connection;

@@ -5,7 +5,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 
 /** Implements the operations of a {@link SummaryPolicy} on its container. */
-record ObservedContainer(ContainerRuntime container) implements SummaryPolicy.Summarizing {
+public record ObservedContainer(ContainerRuntime container) implements SummaryPolicy.Summarizing {
     @Override
     public boolean elected() {
         return container.connection.state() == ConnectionState.CONNECTED && container.election.elected()

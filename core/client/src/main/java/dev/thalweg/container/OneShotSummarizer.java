@@ -4,7 +4,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 
 /** A client that connects to write one summary and then disconnects. */
-final class OneShotSummarizer implements Outcome<SummaryReport> {
+public final class OneShotSummarizer implements Outcome<SummaryReport> {
     private final ContainerRuntime container;
     private final Outcome<SummaryReport> outcome;
     private boolean started;
@@ -15,7 +15,7 @@ final class OneShotSummarizer implements Outcome<SummaryReport> {
         this.outcome = outcome;
     }
 
-    static void run(ContainerServices services, String documentId, Outcome<SummaryReport> outcome) {
+    public static void run(ContainerServices services, String documentId, Outcome<SummaryReport> outcome) {
         Loader.load(services.withClient(ContainerServices.SUMMARIZER), documentId, ContainerSchema.builder().build(),
                 Outcome.then(outcome, container -> {
                     OneShotSummarizer summarizer = new OneShotSummarizer(container, outcome);

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * is compressed and encoded in base64 as {@code {"packedContents":…}}. If the result is still too large, it is split
  * into chunks, each of which is a message.
  */
-final class OpCompressor {
+public final class OpCompressor {
     /** Decompresses frames within a limit of memory. */
-    interface Meter {
+    public interface Meter {
         /** Returns the text in a frame, if there is memory for parsing it. */
         String unpack(byte[] frame) throws ProtocolException;
     }
@@ -37,7 +37,7 @@ final class OpCompressor {
     static final int CHUNK = 204_800;
 
     /** The maximum size of a decompressed message in bytes. */
-    static final int MAX_UNPACKED = 64 << 20;
+    public static final int MAX_UNPACKED = 64 << 20;
 
     /** If the service's message size does not permit chunks of this size, messages are not split. */
     private static final int MIN_CHUNK = 1_024;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param metadata    the encoded metadata of Fluid's runtime, or null
  * @param compression the compression algorithm of the contents, or null
  */
-record OutboundMessage(
+public record OutboundMessage(
         MessageType type, @Nullable RawJson contents, @Nullable RawJson metadata, @Nullable String compression) {
     /** The maximum size of a message without its contents, in characters. */
     static final int ENVELOPE = 256;
@@ -36,7 +36,7 @@ record OutboundMessage(
     static final OutboundMessage NOOP = new OutboundMessage(MessageType.NOOP, null, null, null);
 
     /** Returns a message whose contents are JSON inside a JSON string, as in Fluid's clients. */
-    static OutboundMessage of(MessageType type, String json, @Nullable RawJson metadata) {
+    public static OutboundMessage of(MessageType type, String json, @Nullable RawJson metadata) {
         return new OutboundMessage(type, nested(json), metadata, null);
     }
 
@@ -117,7 +117,7 @@ record OutboundMessage(
     }
 
     /** Returns a batch as one message, however large it is. */
-    static OutboundMessage grouped(List<PendingOp> operations, @Nullable String batchId) {
+    public static OutboundMessage grouped(List<PendingOp> operations, @Nullable String batchId) {
         return of(MessageType.OP, group(operations, batchId),
                 metadata(null, batchId, 1, operations.size(), null, null));
     }

@@ -10,7 +10,7 @@ import java.util.List;
  * of a transaction, or before the next message is processed, because all operations of a batch have the same reference
  * sequence number.
  */
-final class Outbox {
+public final class Outbox {
     /** How often all collected operations have been taken. */
     int taken;
     private final Timers timers;
@@ -141,7 +141,7 @@ final class Outbox {
     }
 
     /** Returns a copy of a part of a list. List views would add more code to browser programs than this class has. */
-    static <T> List<T> part(List<T> list, int from, int end) {
+    public static <T> List<T> part(List<T> list, int from, int end) {
         List<T> part = new ArrayList<>();
         for (int i = from; i < end; i++) {
             part.add(list.get(i));

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * edit the object before that, so the other data stores stay empty and no edit is lost. Each object has a batch of its
  * own, because a rule may accept one and reject another.
  */
-final class PartAdditions {
+public final class PartAdditions {
     private static final int UNPROCESSABLE = 422;
     /* A rejection can cause a new connection, which must not lead to the same rejection at once. */
     private static final int RETRY_MILLIS = 60_000;
@@ -49,13 +49,14 @@ final class PartAdditions {
      * @param current whether it has just caught up with the service; otherwise another client may have added objects,
      *                and the container must be connecting
      */
-    static void complete(ContainerRuntime container, boolean current, Outcome<? super ContainerRuntime> outcome) {
+    public static void complete(ContainerRuntime container, boolean current,
+            Outcome<? super ContainerRuntime> outcome) {
         new PartAdditions(container, outcome, current ? container.services.options().loadAttempts() : 1)
                 .advance(current);
     }
 
     /** Adds the missing objects of a container that replaces another one, as soon as that is possible. */
-    static void follow(ContainerRuntime container) {
+    public static void follow(ContainerRuntime container) {
         new PartAdditions(container, null, 0).advance(false);
     }
 

@@ -5,23 +5,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A batch of pending operations, which was sent by one flush or waits for a connection. */
-final class PendingBatch {
+public final class PendingBatch {
     /** The operations in order. */
-    final List<PendingOp> operations;
+    public final List<PendingOp> operations;
 
     /** The id of a resubmitted or stored batch, by which duplicates are detected; otherwise null. */
-    final @Nullable String batchId;
+    public final @Nullable String batchId;
 
     /** The reference sequence number for which the operations were encoded. */
-    int reference;
+    public int reference;
     /** The sequence number up to which its author had seen the edits of others, or -1 if one is known to be unseen. */
-    int seen = -1;
+    public int seen = -1;
     /** Increases with each batch that the container has made; 0 for others. */
-    int number;
+    public int number;
     /** Whether it comes from a store, so that another client may have sent it. */
-    boolean inherited;
+    public boolean inherited;
     /** The batches that were joined to this one. */
-    List<PendingBatch> parts = List.of();
+    public List<PendingBatch> parts = List.of();
     /** Whether its parts are decided together, see {@link RejectedTyping}. */
     boolean typing;
     /** The number of its {@linkplain TypingBurst#note series of keys}, or 0 if no later batch can continue it. */
@@ -36,7 +36,7 @@ final class PendingBatch {
     private int messages;
     private int acknowledged;
 
-    PendingBatch(List<PendingOp> operations, @Nullable String batchId) {
+    public PendingBatch(List<PendingOp> operations, @Nullable String batchId) {
         this.operations = operations;
         this.batchId = batchId;
     }
@@ -79,8 +79,7 @@ final class PendingBatch {
         return acknowledged == 0;
     }
 
-    @Nullable
-    String clientId() {
+    public @Nullable String clientId() {
         return clientId;
     }
 
@@ -94,7 +93,7 @@ final class PendingBatch {
     }
 
     /** Returns a batch that takes the place of this one, and has not been sent. */
-    PendingBatch unsent(List<PendingOp> others, @Nullable String id) {
+    public PendingBatch unsent(List<PendingOp> others, @Nullable String id) {
         PendingBatch batch = new PendingBatch(others, id);
         batch.reference = reference;
         batch.seen = seen;
@@ -140,7 +139,7 @@ final class PendingBatch {
     }
 
     /** Returns the unacknowledged operations. */
-    List<PendingOp> remaining() {
+    public List<PendingOp> remaining() {
         return messages > 1 ? Outbox.part(operations, Math.max(0, acknowledged - lead), operations.size()) : operations;
     }
 

@@ -8,7 +8,7 @@ import dev.thalweg.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /** An operation that this container has submitted and that is not acknowledged yet. */
-sealed interface PendingOp {
+public sealed interface PendingOp {
     /** The part of the container that submitted an operation. */
     interface Owner {
         /** Called when the operation has been sequenced. It is the oldest pending one. */
@@ -61,7 +61,7 @@ sealed interface PendingOp {
         }
 
         /** Returns the edit with another operation and its envelope. */
-        Edit with(ChannelOperation other, String text) {
+        public Edit with(ChannelOperation other, String text) {
             return new Edit(owner, other, text, undoes, false, marks);
         }
     }

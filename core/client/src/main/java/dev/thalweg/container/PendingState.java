@@ -7,25 +7,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The queue of pending batches. The service acknowledges them in the order in which they were sent. */
-final class PendingState {
+public final class PendingState {
     /** Oldest first. Only this class changes it. */
-    final ArrayDeque<PendingBatch> batches = new ArrayDeque<>();
+    public final ArrayDeque<PendingBatch> batches = new ArrayDeque<>();
     /**
      * The operations that were sequenced without effect and must be resubmitted, see {@link Submissions#withhold}. They are
      * older than all {@link #batches}, but no acknowledgement is due for them.
      */
-    final ArrayDeque<PendingBatch> cancelled = new ArrayDeque<>();
+    public final ArrayDeque<PendingBatch> cancelled = new ArrayDeque<>();
     /** The newest of the {@link #batches} if the {@link SendWindow} has no room for them on the current connection. */
-    final ArrayDeque<PendingBatch> waiting = new ArrayDeque<>();
+    public final ArrayDeque<PendingBatch> waiting = new ArrayDeque<>();
     /**
      * Whether the service has ignored all batches after a rejection, and they can be sent again as they are. They are all
      * {@link #waiting} then.
      */
-    boolean intact;
+    public boolean intact;
     private int count;
 
     /** Returns the number of pending operations. */
-    int count() {
+    public int count() {
         return count;
     }
 
@@ -41,7 +41,7 @@ final class PendingState {
     }
 
     /** Removes the oldest batch, which has not been sent. */
-    void removeFirst() {
+    public void removeFirst() {
         PendingBatch first = batches.removeFirst();
         count -= first.operations.size();
         if (waiting.peekFirst() == first) {
@@ -74,12 +74,12 @@ final class PendingState {
     }
 
     /** Notes that no batch is sent before all have been resubmitted. */
-    void needResubmission() {
+    public void needResubmission() {
         intact = false;
         waiting.clear();
     }
 
-    void addFirst(PendingBatch batch) {
+    public void addFirst(PendingBatch batch) {
         batches.addFirst(batch);
         count += batch.operations.size();
     }
@@ -94,7 +94,7 @@ final class PendingState {
         count++;
     }
 
-    void add(PendingBatch batch) {
+    public void add(PendingBatch batch) {
         batches.add(batch);
         if (intact) {
             waiting.add(batch);
@@ -136,7 +136,7 @@ final class PendingState {
     }
 
     /** Returns whether some but not all chunks of a message have been acknowledged. */
-    boolean insideChunks() {
+    public boolean insideChunks() {
         PendingBatch first = batches.peekFirst();
         return first != null && first.insideChunks();
     }
@@ -149,13 +149,12 @@ final class PendingState {
     }
 
     /** Returns the client id with which the oldest pending batch was sent, or null if it was not sent. */
-    @Nullable
-    String inFlightOn() {
+    public @Nullable String inFlightOn() {
         PendingBatch first = batches.peekFirst();
         return first == null ? null : first.clientId();
     }
 
-    void forEach(Listener<PendingOp> visitor) {
+    public void forEach(Listener<PendingOp> visitor) {
         cancelled.forEach(batch -> batch.operations.forEach(visitor::on));
         for (PendingBatch batch : batches) {
             batch.remaining().forEach(visitor::on);
@@ -163,7 +162,7 @@ final class PendingState {
     }
 
     /** Removes and returns all batches, to be resubmitted. */
-    List<PendingBatch> drain() {
+    public List<PendingBatch> drain() {
         List<PendingBatch> all = new ArrayList<>(cancelled);
         all.addAll(batches);
         cancelled.clear();

@@ -60,7 +60,7 @@ public final class QuorumState implements Quorum {
     }
 
     /** Returns the quorum for a summary on the device. The sequence numbers of accepted values are not kept. */
-    ProtocolState state(int sequenceNumber, int minimumSequenceNumber) {
+    public ProtocolState state(int sequenceNumber, int minimumSequenceNumber) {
         List<ProtocolState.Member> all = new ArrayList<>();
         members.forEach(
                 (id, member) -> all.add(new ProtocolState.Member(id, member.client(), member.sequenceNumber())));
@@ -74,7 +74,7 @@ public final class QuorumState implements Quorum {
         events.tell(new ContainerEvent.QuorumChanged(clientId, client, sequenceNumber, true));
     }
 
-    void leave(String clientId, int sequenceNumber) {
+    public void leave(String clientId, int sequenceNumber) {
         Member member = members.remove(clientId);
         if (member != null) {
             events.tell(new ContainerEvent.QuorumChanged(clientId, member.client(), sequenceNumber, false));

@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Notes where other clients edit, for the operations that have missed that. */
-final class ReceivedEdits {
+public final class ReceivedEdits {
     /** The marks of the operation that is being applied. */
     JsonObject marks = JsonObject.EMPTY;
 
@@ -30,18 +30,18 @@ final class ReceivedEdits {
      *
      * @param unknown whether some of these edits were not noted, so that each place may have one
      */
-    LateCheck.Missed since(String clientId, int sequenceNumber, boolean unknown) {
+    public LateCheck.Missed since(String clientId, int sequenceNumber, boolean unknown) {
         return new Since(clientId, sequenceNumber, unknown);
     }
 
     /** Begins to check the following operations, given what their author has missed, or ends that. */
-    void check(LateCheck.@Nullable Missed byAuthor) {
+    public void check(LateCheck.@Nullable Missed byAuthor) {
         missed = byAuthor == null ? nothing : byAuthor;
         checks.clear();
     }
 
     /** Returns whether one of these operations has destroyed some of that. */
-    boolean isLate() {
+    public boolean isLate() {
         container.submissions.returns.deletions.renew();
         boolean late = false;
         for (LateCheck check : checks) {

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The last batch of each recent origin outlasts the window, and the service keeps these in its summaries. A client that
  * has missed deleted messages learns from them which of its batches have arrived.
  */
-final class RecentBatches {
+public final class RecentBatches {
     /** Precedes the number of the repetition in an id. */
-    static final String REPETITION = "+again";
+    public static final String REPETITION = "+again";
 
     private static final int MAX_ORIGINS = 100;
     private static final String NEVER_SENT = "_[-1]";
@@ -47,7 +47,7 @@ final class RecentBatches {
     private int explicit;
 
     /** Returns the id of a batch that was not resubmitted. */
-    static String id(String clientId, int csn) {
+    public static String id(String clientId, int csn) {
         return clientId + "_[" + csn + "]";
     }
 
@@ -80,7 +80,7 @@ final class RecentBatches {
      * @param explicitId the id in its metadata, or null
      * @return the sequence number of the previous batch with the same id, or -1 if there is none
      */
-    int note(int sequenceNumber, String clientId, int csn, @Nullable String explicitId) {
+    public int note(int sequenceNumber, String clientId, int csn, @Nullable String explicitId) {
         return add(new Batch(sequenceNumber, clientId, csn, explicitId));
     }
 
@@ -89,7 +89,7 @@ final class RecentBatches {
      *
      * @param ownId the explicit id of a batch of the client, or null
      */
-    boolean hasOtherAfter(int sequenceNumber, String clientId, @Nullable String ownId) {
+    public boolean hasOtherAfter(int sequenceNumber, String clientId, @Nullable String ownId) {
         for (Iterator<Batch> older = batches.descendingIterator(); older.hasNext();) {
             Batch batch = older.next();
             if (batch.sequenceNumber() <= sequenceNumber) {
@@ -107,13 +107,13 @@ final class RecentBatches {
     }
 
     /** Returns whether a batch, or a later one of its origin, is known to have been sequenced. */
-    boolean has(@Nullable String id) {
+    public boolean has(@Nullable String id) {
         Batch batch = id == null ? null : last.get(origin(id));
         return batch != null && StoredBatch.distance(id, batch.id()) >= 0;
     }
 
     /** Returns whether a later batch of the same origin has been sequenced after a sequence number. */
-    boolean isPassed(@Nullable String id, int after) {
+    public boolean isPassed(@Nullable String id, int after) {
         Batch batch = id == null ? null : last.get(origin(id));
         return batch != null && batch.sequenceNumber() > after && StoredBatch.distance(id, batch.id()) > 0;
     }
@@ -123,7 +123,7 @@ final class RecentBatches {
     }
 
     /** Removes the batches that all clients have processed. */
-    void minimum(int minimumSequenceNumber) {
+    public void minimum(int minimumSequenceNumber) {
         while (last.size() > MAX_ORIGINS && last.values().iterator().next().sequenceNumber() < minimumSequenceNumber) {
             last.remove(last.keySet().iterator().next());
         }
@@ -142,8 +142,7 @@ final class RecentBatches {
      *
      * @param withOrigins whether the last batches of origins before the window are included
      */
-    @Nullable
-    String write(boolean withOrigins) {
+    public @Nullable String write(boolean withOrigins) {
         List<Batch> all = new ArrayList<>(last.values());
         all.removeIf(batch -> !withOrigins
                 || !batches.isEmpty() && batch.sequenceNumber() >= batches.getFirst().sequenceNumber());

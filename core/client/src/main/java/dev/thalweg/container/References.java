@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * reference. That needs no code per data structure, and errs only towards keeping: it also finds handles in recent edits,
  * which a concurrent one can bring back, and paths that an application has stored as strings.
  */
-final class References {
+public final class References {
     private final ContainerRuntime container;
     /* The candidates that have not been reached, by id. Those with one id are kept or removed together. */
     private final Map<String, Candidate> unreached = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class References {
     }
 
     /** Searches from the initial objects and the other roots. */
-    References(ContainerRuntime container) {
+    public References(ContainerRuntime container) {
         this.container = container;
         Set<SharedObject<?, ?>> initial = new HashSet<>(container.initialObjects().values());
         Set<String> aliased = new HashSet<>(container.stores.aliases().values());
@@ -76,17 +76,17 @@ final class References {
     }
 
     /** Returns the ids of the candidates that have not been reached. */
-    Set<String> unreached() {
+    public Set<String> unreached() {
         return new LinkedHashSet<>(unreached.keySet());
     }
 
     /** Returns whether an id is one of these. */
-    boolean isUnreached(String id) {
+    public boolean isUnreached(String id) {
         return unreached.containsKey(id);
     }
 
     /** Returns the channels of these candidates. */
-    Set<Channel> unreachedChannels() {
+    public Set<Channel> unreachedChannels() {
         Set<Channel> channels = new HashSet<>();
         for (Candidate candidate : unreached.values()) {
             channels.addAll(candidate.channels);
@@ -96,13 +96,13 @@ final class References {
     }
 
     /** Reaches a candidate, and everything that it refers to. */
-    void reach(String id) {
+    public void reach(String id) {
         found(id);
         search();
     }
 
     /** Removes an unreached candidate from the container, and returns the paths that handles may have. */
-    List<String> remove(String id) {
+    public List<String> remove(String id) {
         List<String> paths = new ArrayList<>();
         Candidate candidate = candidate(id);
         for (Channel channel : candidate.channels) {
@@ -121,7 +121,7 @@ final class References {
     }
 
     /** Passes on everything in a text that can be the id of a candidate in a path. */
-    static void mentions(String text, Consumer<String> ids) {
+    public static void mentions(String text, Consumer<String> ids) {
         for (int slash = text.indexOf('/'); slash >= 0; slash = text.indexOf('/', slash + 1)) {
             int end = slash + 1;
             while (end < text.length() && isIdCharacter(text.charAt(end))) {

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * and would be saved behind a gap. So a rejected burst is sent again with the keys that continue it, until the service
  * accepts them all, or the user pauses or edits another place. Only then are they withdrawn.
  */
-final class RejectedTyping {
+public final class RejectedTyping {
     /** The number of keys in a row that are decided separately. */
-    static final int SEPARATE_KEYS = 16;
+    public static final int SEPARATE_KEYS = 16;
 
     /* The end of the type of a SharedString, whose class the smaller module does not contain. */
     private static final String TEXT = "/mergeTree";

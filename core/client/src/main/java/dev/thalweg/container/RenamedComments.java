@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * The pending comments of a container that are sent with another name than they were written with. Operations of a map
  * are immutable, so it gets the new value when it has been sequenced.
  */
-final class RenamedComments {
+public final class RenamedComments {
     /* The contents of each operation by its envelope. An envelope can be pending several times, so it stays. */
     private final Map<String, JsonValue> sent = new HashMap<>();
 
     /** Returns an edit with an envelope that has the name of a user, or null unless it writes a comment with another. */
-    PendingOp.@Nullable Edit rename(PendingOp.Edit edit, JsonObject user) {
+    public PendingOp.@Nullable Edit rename(PendingOp.Edit edit, JsonObject user) {
         if (!(edit.operation() instanceof MapOperation.Set set && set.value() instanceof JsonObject value)) {
             return null;
         }
@@ -47,8 +47,7 @@ final class RenamedComments {
     }
 
     /** Returns the contents that were sent for an edit if they differ from its operation, otherwise null. */
-    @Nullable
-    JsonValue sentFor(PendingOp.Edit edit) {
+    public @Nullable JsonValue sentFor(PendingOp.Edit edit) {
         return sent.isEmpty() ? null : sent.get(edit.text());
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the container of a {@link StoredCopy}, without the service. */
-final class Replay {
+public final class Replay {
     private static final String LEFT_OUT = "a copy of this store has not sent it";
 
     private final ContainerServices services;
@@ -31,7 +31,7 @@ final class Replay {
      *
      * @throws ProtocolException if the copy cannot be used
      */
-    Replay(ContainerServices services, String documentId, ContainerSchema schema, StoredCopy copy)
+    public Replay(ContainerServices services, String documentId, ContainerSchema schema, StoredCopy copy)
             throws ProtocolException {
         this.services = services;
         this.documentId = documentId;
@@ -54,7 +54,7 @@ final class Replay {
     }
 
     /** Returns the container, which is not connected. */
-    StoredBatches result() {
+    public StoredBatches result() {
         current.container.history.doubt();
         current.copy = copy;
         copy.firstUnprocessed = Integer.MAX_VALUE;
@@ -65,7 +65,7 @@ final class Replay {
      * Adds the pending edits of another client, whose copy ends with the same message. Its batches are rebased as if
      * the service had sequenced those of this copy, and keep their ids.
      */
-    void merge(StoredCopy other) throws ProtocolException {
+    public void merge(StoredCopy other) throws ProtocolException {
         Replay theirs = new Replay(services, documentId, schema, other);
         int end = copy.end();
         rebase();

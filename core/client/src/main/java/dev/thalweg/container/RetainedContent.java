@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Set;
 
 /** Finds the removed content that a document has even without its history. */
-final class RetainedContent {
+public final class RetainedContent {
     private RetainedContent() {}
 
     /** Returns a line for each place. It names the place and not the content, so that it can be logged. */
-    static List<String> of(ContainerRuntime container) throws ProtocolException {
+    public static List<String> of(ContainerRuntime container) throws ProtocolException {
         Set<String> lines = new LinkedHashSet<>();
         for (Channel channel : container.stores.channels()) {
             SharedObject<?, ?> object = channel.object();

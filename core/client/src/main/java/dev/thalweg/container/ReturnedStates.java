@@ -9,15 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The returned work of a document without a store. It waits for a listener. Containers that replace each other share it. */
-final class ReturnedStates {
+public final class ReturnedStates {
     /** How many states wait for the first listener. Each has a copy of the document. */
     private static final int MAX_WAITING = 20;
 
     /** Oldest first, including the one that still collects its edits. */
-    final List<StoredCopy> states = new ArrayList<>();
+    public final List<StoredCopy> states = new ArrayList<>();
     /** Is run after each change. If it is set, a state that the listener has received stays until it is dismissed. */
-    @Nullable
-    Runnable keeping;
+    public @Nullable Runnable keeping;
 
     /* Tasks that pass the complete states to the listener. */
     private final List<Runnable> waiting = new ArrayList<>();
@@ -31,7 +30,7 @@ final class ReturnedStates {
         changed();
     }
 
-    boolean hasListener() {
+    public boolean hasListener() {
         return listener != null;
     }
 
@@ -43,7 +42,7 @@ final class ReturnedStates {
         return failure;
     }
 
-    void began(StoredCopy state) {
+    public void began(StoredCopy state) {
         states.add(state);
         changed();
     }
@@ -59,7 +58,7 @@ final class ReturnedStates {
     }
 
     /** Does the same without a failure for {@link #takeUnreceived}. */
-    void offer(ContainerRuntime container, StoredCopy state) {
+    public void offer(ContainerRuntime container, StoredCopy state) {
         states.remove(state);
         if (!state.unsent.isEmpty()) {
             states.add(state);

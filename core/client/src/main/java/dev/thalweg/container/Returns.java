@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * While collecting, `prepared` is set if a withdrawal may concern batches that the run does not show. It outlives the
  * run in endIfDecided while such a batch is pending.
  */
-final class Returns {
+public final class Returns {
     /** Copies states and takes care of them. A container has one if it has a store, or collects its returned work. */
-    interface Keeper {
+    public interface Keeper {
         /** Returns whether the edits that the current message makes ineffective are to be returned. */
         boolean watches();
 
@@ -107,9 +107,8 @@ final class Returns {
         }
     }
 
-    @Nullable
-    Keeper keeper;
-    final DeletedWork deletions;
+    public @Nullable Keeper keeper;
+    public final DeletedWork deletions;
     private final ContainerRuntime container;
     private @Nullable Run run;
     private @Nullable Run prepared;
@@ -120,7 +119,7 @@ final class Returns {
     }
 
     /** Returns whether more edits may be added to a state. */
-    boolean isOpen(StoredCopy state) {
+    public boolean isOpen(StoredCopy state) {
         return run != null && run.state == state;
     }
 
@@ -203,7 +202,7 @@ final class Returns {
     }
 
     /** Lists the pending edits of the application. */
-    List<UnsentEdit> pendingEdits(String reason) {
+    public List<UnsentEdit> pendingEdits(String reason) {
         List<UnsentEdit> edits = new ArrayList<>();
         container.submissions.forEach(edit -> {
             if (!edit.automatic()) {
@@ -348,7 +347,7 @@ final class Returns {
     }
 
     /** Ends the run, if there is one. */
-    void end() {
+    public void end() {
         Run ended = run;
         run = null;
         prepared = null;
@@ -367,7 +366,8 @@ final class Returns {
     }
 
     /** Returns a closed container with the state of a replay. Without one, the current container is all there is. */
-    static ContainerRuntime document(@Nullable Replay replay, ContainerRuntime current, List<UnsentEdit> unsent) {
+    public static ContainerRuntime document(@Nullable Replay replay, ContainerRuntime current,
+            List<UnsentEdit> unsent) {
         if (replay == null) {
             return current;
         }

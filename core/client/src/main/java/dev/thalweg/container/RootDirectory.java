@@ -17,15 +17,15 @@ import java.util.Map;
  * {@code initial-objects-key} contains a handle for each initial object. It does not change after the document has been
  * created, so it is accessed in the summary format, and programs do not need SharedDirectory to open a document.
  */
-final class RootDirectory {
-    static final String CHANNEL_ID = "root";
+public final class RootDirectory {
+    public static final String CHANNEL_ID = "root";
     static final String TYPE = "https://graph.microsoft.com/types/directory";
     private static final String OBJECTS = "initial-objects-key";
 
     private RootDirectory() {}
 
     /** Returns the paths of the initial objects by key. */
-    static Map<String, String> read(SummaryNode.Tree tree) throws ProtocolException {
+    public static Map<String, String> read(SummaryNode.Tree tree) throws ProtocolException {
         String header = tree.requireText("header", "the root directory");
         Map<String, String> paths = new LinkedHashMap<>();
         JsonObject content = JsonCasts.object(JsonValue.parse(header), "root directory").object("content");

@@ -9,7 +9,7 @@ import dev.thalweg.json.ProtocolException;
 import java.util.Objects;
 
 /** Makes the pending operations of an earlier container pending in another one. */
-final class StashedEdits {
+public final class StashedEdits {
     private StashedEdits() {}
 
     /**
@@ -18,7 +18,7 @@ final class StashedEdits {
      *
      * @return false if that is impossible
      */
-    static boolean apply(ContainerRuntime container, StoredOperation operation) {
+    public static boolean apply(ContainerRuntime container, StoredOperation operation) {
         JsonObject envelope = operation.envelope();
         return apply(container, operation, envelope, StoredOperation.path(envelope));
     }

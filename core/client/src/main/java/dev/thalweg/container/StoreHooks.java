@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What a container delegates if it is kept in a store on the device, or its pending edits in a tab. */
 /* This is an interface so that TeaVM can omit the implementation from programs without a store. */
-interface StoreHooks {
+public interface StoreHooks {
     /** Returns whether there is a store. A tab keeps only batches, see {@link TabWork}. */
     boolean hasStore();
 

@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  * Its id is ORIGIN_[NUMBER]. Each opening has a random origin and numbers its batches, so that consecutive ones can be
  * sent as one, with the id of the first and their count.
  */
-final class StoredBatch {
-    final String id;
+public final class StoredBatch {
+    public final String id;
     /** The sequence number of the state to which the operations apply, after the batches before this one. */
-    final int at;
+    public final int at;
     /** The reference sequence number with which they can be sent. */
     final int reference;
     /** See {@link PendingBatch#seen}. */
     final int seen;
-    final List<StoredOperation> operations;
+    public final List<StoredOperation> operations;
 
-    StoredBatch(String id, int at, int reference, int seen, List<StoredOperation> operations) {
+    public StoredBatch(String id, int at, int reference, int seen, List<StoredOperation> operations) {
         this.seen = seen;
         this.id = id;
         this.at = at;
@@ -60,23 +60,23 @@ final class StoredBatch {
     }
 
     /** Returns the batch for another state, with other operations. */
-    StoredBatch movedTo(int sequenceNumber, List<StoredOperation> others) {
+    public StoredBatch movedTo(int sequenceNumber, List<StoredOperation> others) {
         return new StoredBatch(id, sequenceNumber, sequenceNumber, seen, others);
     }
 
     /** Returns the part of an id that all batches of an opening have in common. */
-    static String origin(String id) {
+    public static String origin(String id) {
         return id.substring(0, id.lastIndexOf('[') + 1);
     }
 
     /** Returns how many batches after the first one its origin made the second, or -1 if it did not. */
-    static int distance(@Nullable String first, @Nullable String second) {
+    public static int distance(@Nullable String first, @Nullable String second) {
         return first == null || second == null || !origin(first).equals(origin(second)) ? -1
                 : Math.max(-1, number(second) - number(first));
     }
 
     /** Returns whether a message with these marks contains a batch. */
-    static boolean contains(MessageDecoder.Marks marks, @Nullable String id) {
+    public static boolean contains(MessageDecoder.Marks marks, @Nullable String id) {
         int distance = distance(marks.batchId(), id);
         return distance >= 0 && distance < marks.batchCount();
     }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * operations at the message's reference sequence number. A DDS then cannot tell it from its own. Anything else is a
  * conflict: the container stops before the message, and Replay builds another one in which the message is remote.
  */
-final class StoredBatches implements StoreHooks, PendingOp.Owner {
-    static final String NOT_REPEATED = "it has a result, or depends on a state that the store lacks";
+public final class StoredBatches implements StoreHooks, PendingOp.Owner {
+    public static final String NOT_REPEATED = "it has a result, or depends on a state that the store lacks";
 
     /** The owner of a container that the application uses. */
     interface Owner {
@@ -46,20 +46,20 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         void onReturnedWork(Listener<? super ReturnedWork<Container>> listener);
     }
 
-    final ContainerRuntime container;
+    public final ContainerRuntime container;
     final StoredBlobs blobs;
     /** Receives the messages, the batches and the unsent edits. */
-    StoredCopy copy = new StoredCopy();
+    public StoredCopy copy = new StoredCopy();
     @Nullable
     Owner owner;
     /** Null unless only a tab keeps the batches. It is run when the copy has changed. */
     @Nullable
     Runnable inTab;
     /** The sequence number of the message at which the container has stopped, or 0. */
-    int conflictAt;
+    public int conflictAt;
     /** The batches and operations in that message. */
-    MessageDecoder.Marks conflicting = MessageDecoder.Marks.NONE;
-    List<MessageDecoder.Envelope> conflictingEnvelopes = List.of();
+    public MessageDecoder.Marks conflicting = MessageDecoder.Marks.NONE;
+    public List<MessageDecoder.Envelope> conflictingEnvelopes = List.of();
 
     private final Submissions submissions;
     private final ArrayDeque<PendingBatch> pending;
@@ -79,7 +79,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     private int acknowledgedAt;
     private int acknowledgedByOtherAt;
 
-    StoredBatches(ContainerRuntime container) {
+    public StoredBatches(ContainerRuntime container) {
         this.container = container;
         submissions = container.submissions;
         pending = submissions.pending.batches;
@@ -201,12 +201,12 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     }
 
     /** Makes a stored batch pending. The container must have the state to which it applies. */
-    void restore(StoredBatch stored) {
+    public void restore(StoredBatch stored) {
         restore(stored, () -> stored.operations.forEach(this::restore));
     }
 
     /** Makes a stored batch pending, with the operations that a task submits. */
-    void restore(StoredBatch stored, Runnable operations) {
+    public void restore(StoredBatch stored, Runnable operations) {
         submissions.referTo(stored.reference);
         PendingBatch batch = new PendingBatch(submissions.collect(operations), stored.id);
         submissions.referTo(container.sequenceNumber());
@@ -217,7 +217,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     }
 
     /** Submits a stored operation, and applies it if that is possible. */
-    void restore(StoredOperation operation) {
+    public void restore(StoredOperation operation) {
         JsonObject envelope = operation.envelope();
         String path = StoredOperation.path(envelope);
         boolean withheld = operation.kind == StoredOperation.WITHHELD
@@ -273,7 +273,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
      * @param at the sequence number of that state
      * @return the batches, which replace those of the copy
      */
-    List<StoredBatch> rebase(int at, int reference) {
+    public List<StoredBatch> rebase(int at, int reference) {
         rebase(at, reference, null);
         return copy.batches;
     }
@@ -459,7 +459,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
                 || operation instanceof PendingOp.Stored stored && stored.operation().bytes != null;
     }
 
-    static boolean isWithheld(PendingOp operation) {
+    public static boolean isWithheld(PendingOp operation) {
         return operation instanceof PendingOp.Stored stored && stored.operation().kind == StoredOperation.WITHHELD;
     }
 

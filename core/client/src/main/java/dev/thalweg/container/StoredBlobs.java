@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A blob that the service refuses leaves its batch and becomes an unsent edit, so that the other edits can be sent. If
  * the refusal may end, the edit is marked for DeferredBlobs and is not handed over.
  */
-final class StoredBlobs {
+public final class StoredBlobs {
     private static final String ENVELOPE = "{\"type\":\"blobAttach\"}";
     private static final String BLOBS = "/_blobs/";
     private static final String RETRY = "retry";
@@ -286,7 +286,7 @@ final class StoredBlobs {
     }
 
     /** Lets a container read the blobs among unsent edits, whose handles it may have. */
-    static void makeReadable(ContainerRuntime container, List<UnsentEdit> unsent) {
+    public static void makeReadable(ContainerRuntime container, List<UnsentEdit> unsent) {
         for (UnsentEdit edit : unsent) {
             String content = content(edit);
             if (content != null && container.parts.blobs.find(localId(edit)) == null) {

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredContainer {
     final StoredOpening opening;
-    final StoredCopy copy;
+    public final StoredCopy copy;
     final StoreWriter writer;
     final CachedBlobs blobs;
     private final Handover handover;

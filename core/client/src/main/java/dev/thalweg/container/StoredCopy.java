@@ -15,24 +15,22 @@ import org.jspecify.annotations.Nullable;
  * in their original order gives the state of its container, see {@link Replay}.
  */
 /* The counters of replacements tell a StoreSlot whether it can append what is new. */
-final class StoredCopy {
+public final class StoredCopy {
     /** The summary, with {@code .protocol}; null if it is damaged or still being fetched. */
-    @Nullable
-    StoredSummary base;
+    public @Nullable StoredSummary base;
     /** The sequence number that the summary covers. */
-    int start;
+    public int start;
     /** The message with that number, or null if the summary is the service's and the message is unknown. */
-    @Nullable
-    SequencedMessage atStart;
+    public @Nullable SequencedMessage atStart;
     /** The messages after {@link #start}, without gaps. */
-    List<SequencedMessage> messages = new ArrayList<>();
+    public List<SequencedMessage> messages = new ArrayList<>();
     int baseReplacements;
 
     /**
      * The batches since none was pending or all were rebased, oldest first. Acknowledged ones remain until then,
      * because the positions in later ones depend on them.
      */
-    List<StoredBatch> batches = new ArrayList<>();
+    public List<StoredBatch> batches = new ArrayList<>();
     /** The ids of the batches that were removed one by one since the last replacement, oldest first. */
     List<String> withdrawn = new ArrayList<>();
     /** How many batches were added before the last of these since that replacement, or -1 if there is none. */
@@ -41,13 +39,13 @@ final class StoredCopy {
      * The ids of the batches that were withdrawn after the last one was added, and remain because the positions in later
      * ones depend on them.
      */
-    List<String> rejected = new ArrayList<>();
+    public List<String> rejected = new ArrayList<>();
     int batchReplacements;
 
     /** The edits that cannot be sent, until the application has received them. */
-    List<UnsentEdit> unsent = List.of();
+    public List<UnsentEdit> unsent = List.of();
     /** Earlier states that show unsent or withheld edits, oldest first, until the application has received them. */
-    List<StoredCopy> kept = List.of();
+    public List<StoredCopy> kept = List.of();
     /**
      * Earlier states whose {@link #unsent} edits were rejected or have arrived in a deleted place, oldest first, until the
      * application has dismissed them. The list is replaced for each change.
@@ -58,7 +56,7 @@ final class StoredCopy {
     /** Whether the application has ever had a listener for the returned work. */
     boolean listening;
     /** The first of the messages that were added without being processed with these batches. Not stored. */
-    int firstUnprocessed = Integer.MAX_VALUE;
+    public int firstUnprocessed = Integer.MAX_VALUE;
 
     /** The id of the last connection on which batches were sent, or an empty string. */
     String clientId = "";
@@ -69,25 +67,23 @@ final class StoredCopy {
     JsonObject user = JsonObject.EMPTY;
 
     /** For a returned state in a tab: the batches that lead to it in the service's history, if they are known. Not stored. */
-    @Nullable
-    StoredCopy history;
+    public @Nullable StoredCopy history;
     /** Whether this returned state was copied for a rejection. Not stored. */
-    boolean rejection;
+    public boolean rejection;
     /** Returns a state that has nothing but some edits. */
-    static StoredCopy of(List<UnsentEdit> edits) {
+    public static StoredCopy of(List<UnsentEdit> edits) {
         StoredCopy state = new StoredCopy();
         state.unsent = edits;
         return state;
     }
 
     /** Returns the sequence number of the last message. */
-    int end() {
+    public int end() {
         return start + messages.size();
     }
 
     /** Returns a message, or null if this copy does not have it. */
-    @Nullable
-    SequencedMessage message(int sequenceNumber) {
+    public @Nullable SequencedMessage message(int sequenceNumber) {
         if (sequenceNumber == start) {
             return atStart;
         }
@@ -126,7 +122,7 @@ final class StoredCopy {
     }
 
     /** Adds messages that the container of this copy has not processed. */
-    void addUnprocessed(List<SequencedMessage> more) {
+    public void addUnprocessed(List<SequencedMessage> more) {
         firstUnprocessed = Math.min(firstUnprocessed, end() + 1);
         messages.addAll(more);
     }
@@ -140,7 +136,7 @@ final class StoredCopy {
         baseReplacements++;
     }
 
-    void replaceBatches(List<StoredBatch> all) {
+    public void replaceBatches(List<StoredBatch> all) {
         batches = all;
         withdrawn = new ArrayList<>();
         rejected = new ArrayList<>();
@@ -160,7 +156,7 @@ final class StoredCopy {
     }
 
     /** Returns the index of a batch, or -1. */
-    int indexOf(String id) {
+    public int indexOf(String id) {
         for (int i = 0; i < batches.size(); i++) {
             if (batches.get(i).id.equals(id)) {
                 return i;
@@ -169,12 +165,12 @@ final class StoredCopy {
         return -1;
     }
 
-    void replaceUnsent(List<UnsentEdit> all) {
+    public void replaceUnsent(List<UnsentEdit> all) {
         unsent = all;
         unsentReplacements++;
     }
 
-    void addUnsent(List<UnsentEdit> more) {
+    public void addUnsent(List<UnsentEdit> more) {
         if (!more.isEmpty()) {
             List<UnsentEdit> all = new ArrayList<>(unsent);
             all.addAll(more);
@@ -183,7 +179,7 @@ final class StoredCopy {
     }
 
     /** Adds an operation that will not be sent, unless it is automatic. A blob is uploaded separately instead. */
-    void addUnsent(StoredOperation operation, String reason) {
+    public void addUnsent(StoredOperation operation, String reason) {
         if (operation.bytes != null) {
             addUnsent(List.of(StoredBlobs.unsent(operation.unsent(""), 0, true, "its batch was sent without it")));
         } else if (!operation.automatic) {
@@ -248,7 +244,7 @@ final class StoredCopy {
     }
 
     /** Returns a copy of the summary, the batches, and the messages up to a sequence number. */
-    StoredCopy upTo(int sequenceNumber) {
+    public StoredCopy upTo(int sequenceNumber) {
         StoredCopy state = new StoredCopy();
         state.replaceBase(base, start, atStart);
         state.messages = Outbox.part(messages, 0, Math.min(messages.size(), sequenceNumber - start));
@@ -259,7 +255,7 @@ final class StoredCopy {
     }
 
     /** Returns the state after the last batch. No later message has removed an edit from it. */
-    StoredCopy atLastEdit() {
+    public StoredCopy atLastEdit() {
         return upTo(batches.isEmpty() ? end() : batches.get(batches.size() - 1).at);
     }
 

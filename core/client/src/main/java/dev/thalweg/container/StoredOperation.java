@@ -12,26 +12,26 @@ import dev.thalweg.protocol.MessageBody;
 import org.jspecify.annotations.Nullable;
 
 /** An operation of a {@link StoredBatch}. */
-final class StoredOperation {
+public final class StoredOperation {
     /** It means the same in every state of the document. */
-    static final int REPEATABLE = 0;
+    public static final int REPEATABLE = 0;
     /** It is valid only in the state in which it was made, or its author waited for a result. */
-    static final int DEPENDENT = 1;
+    public static final int DEPENDENT = 1;
     /** It is not applied or sent any more. It becomes an unsent edit unless it turns out to have been sequenced. */
-    static final int WITHHELD = 2;
+    public static final int WITHHELD = 2;
 
-    final int kind;
+    public final int kind;
     /** The envelope as JSON. */
-    final String text;
+    public final String text;
     final @Nullable JsonObject metadata;
     /** The content of a blob that may have to be uploaded, in Base64. */
-    final @Nullable String bytes;
+    public final @Nullable String bytes;
     /** See {@link PendingOp#automatic}. */
-    final boolean automatic;
+    public final boolean automatic;
     /** See {@link PendingOp.Edit#undoes}. */
-    final int undoes;
+    public final int undoes;
 
-    StoredOperation(int kind, String text, @Nullable JsonObject metadata, @Nullable String bytes) {
+    public StoredOperation(int kind, String text, @Nullable JsonObject metadata, @Nullable String bytes) {
         this(kind, text, metadata, bytes, false, 0);
     }
 
@@ -45,25 +45,25 @@ final class StoredOperation {
         this.automatic = automatic || isAllocation();
     }
 
-    static StoredOperation of(PendingOp operation) {
+    public static StoredOperation of(PendingOp operation) {
         return operation instanceof PendingOp.Stored stored ? stored.operation()
                 : new StoredOperation(isDependent(operation) ? DEPENDENT : REPEATABLE, operation.text(),
                         operation.metadata(), null, operation.automatic(),
                         operation instanceof PendingOp.Edit edit ? edit.undoes() : 0);
     }
 
-    static boolean isDependent(PendingOp operation) {
+    public static boolean isDependent(PendingOp operation) {
         return operation instanceof PendingOp.Edit edit && !edit.operation().repeatable(false);
     }
 
-    static StoredOperation read(JsonValue value) throws ProtocolException {
+    public static StoredOperation read(JsonValue value) throws ProtocolException {
         JsonObject json = JsonCasts.object(value, "operation");
         return new StoredOperation(json.integer("kind", REPEATABLE, WITHHELD), json.string("contents"),
                 json.optionalObject("metadata"), json.optionalString("bytes"), json.optionalBool("automatic", false),
                 json.optionalInteger("undoes", 0, Integer.MAX_VALUE, 0));
     }
 
-    void write(JsonWriter writer) {
+    public void write(JsonWriter writer) {
         writer.beginObject().name("kind").number(kind).name("contents").string(text);
         if (metadata != null) {
             writer.name("metadata").value(metadata);
@@ -81,7 +81,7 @@ final class StoredOperation {
     }
 
     /** Returns the operation for a state other than the one in which it was made. */
-    StoredOperation withoutState() {
+    public StoredOperation withoutState() {
         return kind == DEPENDENT ? new StoredOperation(WITHHELD, text, metadata, bytes, automatic, 0) : this;
     }
 
@@ -90,7 +90,7 @@ final class StoredOperation {
     }
 
     /** Returns the envelope, or an empty object if it is invalid. */
-    JsonObject envelope() {
+    public JsonObject envelope() {
         try {
             return JsonCasts.object(JsonValue.parse(text, MessageBody.CONTENTS), "envelope");
         } catch (ProtocolException e) {
@@ -99,17 +99,17 @@ final class StoredOperation {
     }
 
     /** Returns whether it allocates compressed ids, which is no edit of its own. */
-    boolean isAllocation() {
+    public boolean isAllocation() {
         return text.startsWith("{\"type\":\"idAllocation\"");
     }
 
     /** Returns the id that handles of its blob contain, or an empty string if it adds none. */
-    String localId() {
+    public String localId() {
         return string(metadata, "localId");
     }
 
     /** Returns the path of the channel or data store that an envelope edits or creates, or an empty string. */
-    static String path(JsonValue envelope) {
+    public static String path(JsonValue envelope) {
         JsonValue contents = member(envelope, "contents");
         JsonValue content = member(member(contents, "contents"), "content");
         return switch (string(envelope, "type")) {
@@ -121,18 +121,18 @@ final class StoredOperation {
     }
 
     /** Returns the operation of a DDS in an envelope, or null if it has none. */
-    static @Nullable JsonValue edit(JsonObject envelope) {
+    public static @Nullable JsonValue edit(JsonObject envelope) {
         return member(member(member(member(envelope, "contents"), "contents"), "content"), "contents");
     }
 
-    UnsentEdit unsent(String reason) {
+    public UnsentEdit unsent(String reason) {
         JsonObject envelope = envelope();
         JsonValue edit = bytes == null ? edit(envelope) : JsonObject.of("bytes", JsonValue.of(bytes));
         return new UnsentEdit(localId().isEmpty() ? path(envelope) : Handle.blob(localId()).path(),
                 edit == null ? JsonNull.NULL : edit, reason);
     }
 
-    static String string(@Nullable JsonValue object, String name) {
+    public static String string(@Nullable JsonValue object, String name) {
         return member(object, name) instanceof JsonString string ? string.value() : "";
     }
 

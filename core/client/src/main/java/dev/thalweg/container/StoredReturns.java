@@ -4,7 +4,7 @@ import dev.thalweg.dds.internal.EarlierView;
 import java.util.Map;
 
 /** Keeps the returned work of a container in its {@link StoredCopy}, from which {@link Handover} passes it on. */
-final class StoredReturns implements Returns.Keeper {
+public final class StoredReturns implements Returns.Keeper {
     /** How many states are kept for an application that has never had a listener for them. */
     private static final int MAX_UNCLAIMED = 3;
 
@@ -12,7 +12,7 @@ final class StoredReturns implements Returns.Keeper {
     private final StoredCopy copy;
 
     /** @param copy describes the container. During a {@link Replay}, it also has later messages and batches */
-    StoredReturns(StoredBatches batches, StoredCopy copy) {
+    public StoredReturns(StoredBatches batches, StoredCopy copy) {
         this.batches = batches;
         this.copy = copy;
     }

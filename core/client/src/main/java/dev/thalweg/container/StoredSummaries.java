@@ -16,7 +16,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the messages of a {@link StoredCopy} by a summary. */
-final class StoredSummaries {
+public final class StoredSummaries {
     private StoredSummaries() {}
 
     /** Returns whether no batch of a copy needs a state before a sequence number. */
@@ -31,7 +31,7 @@ final class StoredSummaries {
      * @return false if the program does not support a part that has changed since, or a structure cannot be
      *         summarized now
      */
-    static boolean summarize(ContainerRuntime container, StoredCopy copy, SummaryBase base) {
+    public static boolean summarize(ContainerRuntime container, StoredCopy copy, SummaryBase base) {
         SequencedMessage last = container.history.last();
         if (last != null && (container.writer.refusal(base) != null
                 || container.stores.prepareSummary(base.sequenceNumber()) != null)) {

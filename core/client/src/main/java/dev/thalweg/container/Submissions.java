@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the operations that the channels submit, and tracks them until they are acknowledged, possibly after several
  * reconnects.
  */
-final class Submissions implements BatchOrder {
+public final class Submissions implements BatchOrder {
     /** The maximum size of an uncompressed batch in bytes, as in Fluid's clients. Sockets accept at most a million. */
     static final int MAX_BATCH_BYTES = 716_800;
 
@@ -32,16 +32,16 @@ final class Submissions implements BatchOrder {
 
     final ContainerRuntime container;
     private final Outbox outbox;
-    final PendingState pending = new PendingState();
+    public final PendingState pending = new PendingState();
     final SendWindow window = new SendWindow(pending);
     final RejectedTyping typing = new RejectedTyping();
-    final Returns returns;
-    final LateEdits late;
-    final TypingBurst burst;
+    public final Returns returns;
+    public final LateEdits late;
+    public final TypingBurst burst;
     /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
     private final List<PendingOp> taken = new ArrayList<>();
     /** The edits that could not be made again when they were resubmitted, unless a store has taken them over. */
-    final List<UnsentEdit> refused = new ArrayList<>();
+    public final List<UnsentEdit> refused = new ArrayList<>();
     /* Whether nothing is sent until the next resubmission. */
     private boolean withheld;
     /* Whether new batches wait for the acknowledgement of those on their way. */
@@ -68,7 +68,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Returns the number of unacknowledged operations. */
-    int count() {
+    public int count() {
         return outbox.size() + burst.operations.size() + pending.count() + taken.size();
     }
 
@@ -112,14 +112,14 @@ final class Submissions implements BatchOrder {
     }
 
     /** Returns what an operation adds to the size of a batch. In a compressed group, it is neither escaped nor a message. */
-    int bytesInBatch(String envelope) {
+    public int bytesInBatch(String envelope) {
         return canCompress() && container.parts.metadata.allowed().grouping()
                 ? Utf8.length(envelope) + OutboundMessage.GROUP_MEMBER
                 : Outbox.bytes(envelope);
     }
 
     /** Returns the maximum size of a batch, as counted by {@link #bytesInBatch}. */
-    int maxBatchBytes() {
+    public int maxBatchBytes() {
         return canCompress() ? MAX_PACKED_BYTES : MAX_BATCH_BYTES;
     }
 
@@ -127,7 +127,7 @@ final class Submissions implements BatchOrder {
         return container.parts.metadata.allowed().compression() && OpCompressor.chunk(maxMessageSize) > 0;
     }
 
-    void submit(PendingOp operation) {
+    public void submit(PendingOp operation) {
         mayAwaitResult |= awaitsResult(operation);
         outbox.add(operation);
         if (!dirty) {
@@ -178,7 +178,7 @@ final class Submissions implements BatchOrder {
      * Called before a message with several operations is applied. Operations that listeners submit meanwhile refer to
      * the previous message, because the current one is applied only partially.
      */
-    void beginGroup() {
+    public void beginGroup() {
         lag = 1;
     }
 
@@ -191,12 +191,12 @@ final class Submissions implements BatchOrder {
     }
 
     /** Sets the reference sequence number of new operations, until it is set to the last processed one again. */
-    void referTo(int sequenceNumber) {
+    public void referTo(int sequenceNumber) {
         lag = container.deltas.sequenceNumber() - sequenceNumber;
     }
 
     /** Returns the operations that a task submits, without sending them. */
-    List<PendingOp> collect(Runnable edits) {
+    public List<PendingOp> collect(Runnable edits) {
         flush();
         return outbox.collect(edits);
     }
@@ -275,7 +275,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Adds a batch of an earlier container to the pending ones. It has no number, but changes {@link #latest}. */
-    void inherit(PendingBatch batch) {
+    public void inherit(PendingBatch batch) {
         made++;
         batch.inherited = true;
         pending.add(batch);
@@ -345,7 +345,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Sends nothing until {@link #resume}, because the service has ignored all pending batches. */
-    void pause() {
+    public void pause() {
         pending.ignored();
         if (withheld || held) {
             pending.needResubmission();
@@ -381,7 +381,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Reports the rejection of the batch with a {@linkplain BatchOrder number}. */
-    void reject(RejectedEdit edit, int number) {
+    public void reject(RejectedEdit edit, int number) {
         rejected = number;
         container.events.rejected.tell(edit);
     }
@@ -422,7 +422,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Removes the pending batches, and returns them with ids, and as they were before they were joined and sent. */
-    List<PendingBatch> takeSeparately() {
+    public List<PendingBatch> takeSeparately() {
         late.mark();
         StoreHooks store = container.store;
         List<PendingBatch> all = new ArrayList<>();
@@ -442,7 +442,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Sends batches that are resubmitted. Consecutive ones are joined if there are many, and so may be typing. */
-    void transmitAll(List<PendingBatch> batches) {
+    public void transmitAll(List<PendingBatch> batches) {
         container.deltas.runs.run(() -> joinAndTransmit(batches));
     }
 
@@ -500,7 +500,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Calls a visitor for all unacknowledged operations. */
-    void forEach(Listener<PendingOp> visitor) {
+    public void forEach(Listener<PendingOp> visitor) {
         taken.forEach(visitor::on);
         pending.forEach(visitor);
         burst.operations.forEach(visitor::on);
@@ -524,7 +524,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Returns whether the next acknowledgement will come from a connection, which may be a previous one. */
-    boolean expects(@Nullable String clientId) {
+    public boolean expects(@Nullable String clientId) {
         return pending.expects(clientId);
     }
 
@@ -555,7 +555,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Runs a task that acknowledges operations which were removed from the pending ones before. */
-    void acknowledging(Runnable task) {
+    public void acknowledging(Runnable task) {
         acknowledging = true;
         try {
             task.run();
@@ -566,7 +566,7 @@ final class Submissions implements BatchOrder {
     }
 
     /** Acknowledges an operation of a batch. If it has had no effect, it becomes pending again. */
-    void acknowledge(PendingOp operation, PendingBatch batch, OperationContext context) {
+    public void acknowledge(PendingOp operation, PendingBatch batch, OperationContext context) {
         operation.owner().acknowledge(operation, context);
         returns.acknowledged();
         if (operation instanceof PendingOp.Edit edit && edit.owner().mustRepeat(edit)) {
@@ -599,7 +599,7 @@ final class Submissions implements BatchOrder {
         return clientId == null && container.store != null ? container.store.predecessor() : clientId;
     }
 
-    void notifyIfSaved() {
+    public void notifyIfSaved() {
         returns.endIfDecided();
         if (dirty && !acknowledging && count() == 0) {
             dirty = false;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * report a higher reference in between: processing of messages is paused from the creation of the tree until the
  * proposal is sent. Edits are sent meanwhile, with the same reference sequence number.
  */
-final class Summarizer {
+public final class Summarizer {
     private final ContainerRuntime container;
     private final Timers timers;
     private final double waitMillis;
@@ -30,7 +30,7 @@ final class Summarizer {
     private @Nullable SummaryBase base;
     private @Nullable Run run;
 
-    Summarizer(ContainerRuntime container) {
+    public Summarizer(ContainerRuntime container) {
         this.container = container;
         timers = container.services.timers();
         waitMillis = container.services.options().summaryWaitMillis();
@@ -41,12 +41,12 @@ final class Summarizer {
      *
      * @param base the summary from which it was loaded, or null if it was created here
      */
-    void start(DocumentService service, @Nullable SummaryBase base) {
+    public void start(DocumentService service, @Nullable SummaryBase base) {
         this.service = service;
         this.base = base;
     }
 
-    void summarize(Outcome<SummaryReport> outcome) {
+    public void summarize(Outcome<SummaryReport> outcome) {
         DocumentService document = service;
         String clientId = container.connection.clientId();
         if (run != null) {
@@ -66,21 +66,21 @@ final class Summarizer {
     }
 
     /** Called when the connection is lost or the container closed. */
-    void lost(Failure failure) {
+    public void lost(Failure failure) {
         if (run != null) {
             run.failed(Failure.temporary(failure.code(), "no summary was written: "
                     + failure.message()));
         }
     }
 
-    void sequenced(SequencedMessage message) {
+    public void sequenced(SequencedMessage message) {
         if (run != null && run.proposed == message.clientSequenceNumber()
                 && run.proposedBy.equals(message.clientId())) {
             run.sequenceNumber = message.sequenceNumber();
         }
     }
 
-    void acknowledged(MessageBody.SummaryAck ack) {
+    public void acknowledged(MessageBody.SummaryAck ack) {
         Run mine = run;
         if (mine != null && mine.sequenceNumber == ack.summarySequenceNumber()) {
             base = new SummaryBase(ack.handle(), mine.writtenAt, mine.tree);
@@ -91,7 +91,7 @@ final class Summarizer {
         }
     }
 
-    void refused(MessageBody.SummaryNack nack) {
+    public void refused(MessageBody.SummaryNack nack) {
         if (run != null && run.sequenceNumber == nack.summarySequenceNumber()) {
             base = null;
             run.failed(Failure.temporary(409, "the service rejected the summary: " + nack.message()));

@@ -17,8 +17,8 @@ import java.util.List;
  * @param sequenceNumber the last sequence number it covers
  * @param tree           the runtime's tree, which may contain handles
  */
-record SummaryBase(String handle, int sequenceNumber, SummaryNode.Tree tree) {
-    static SummaryBase of(StoredSummary stored) throws ProtocolException {
+public record SummaryBase(String handle, int sequenceNumber, SummaryNode.Tree tree) {
+    public static SummaryBase of(StoredSummary stored) throws ProtocolException {
         return new SummaryBase(stored.handle(), protocol(stored).sequenceNumber(), stored.tree());
     }
 
@@ -27,7 +27,7 @@ record SummaryBase(String handle, int sequenceNumber, SummaryNode.Tree tree) {
      *
      * @throws ProtocolException if it is missing or invalid
      */
-    static ProtocolState protocol(StoredSummary stored) throws ProtocolException {
+    public static ProtocolState protocol(StoredSummary stored) throws ProtocolException {
         SummaryNode.Tree folder = stored.tree().tree(ProtocolState.FOLDER);
         if (folder == null) {
             throw new ProtocolException("the summary has no " + ProtocolState.FOLDER);
@@ -39,7 +39,7 @@ record SummaryBase(String handle, int sequenceNumber, SummaryNode.Tree tree) {
      * Returns the messages that the service has stored with the summary. Routerlicious may delete them from its record
      * afterwards. Unreadable messages are omitted; usually the record contains them as well.
      */
-    static List<SequencedMessage> logTail(StoredSummary stored) {
+    public static List<SequencedMessage> logTail(StoredSummary stored) {
         SummaryNode.Tree folder = stored.tree().tree(".logTail");
         String text = folder == null ? null : folder.text("logTail");
         List<SequencedMessage> messages = new ArrayList<>();

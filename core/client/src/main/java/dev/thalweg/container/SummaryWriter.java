@@ -16,22 +16,21 @@ import org.jspecify.annotations.Nullable;
  * that this program does not support are reused as well. If an operation has changed one of them, no summary can be
  * written, because it would lose the change.
  */
-final class SummaryWriter {
-    static final String DELETED_NODES = "__deletedNodes";
+public final class SummaryWriter {
+    public static final String DELETED_NODES = "__deletedNodes";
 
     /** The summary that the container was loaded from, if that is not one of the service. */
-    @Nullable
-    SummaryBase loaded;
+    public @Nullable SummaryBase loaded;
 
     /** Whether the container is the service's replica. */
-    boolean ofService;
+    public boolean ofService;
 
     private final DataStores stores;
     private final DocumentParts parts;
     private final Map<String, Integer> unsupportedChanges = new LinkedHashMap<>();
     private @Nullable String unreadable;
 
-    SummaryWriter(DataStores stores, DocumentParts parts) {
+    public SummaryWriter(DataStores stores, DocumentParts parts) {
         this.stores = stores;
         this.parts = parts;
     }
@@ -41,25 +40,24 @@ final class SummaryWriter {
      *
      * @param part the name of the part in the root of the summary
      */
-    void unsupportedChange(String part, int sequenceNumber) {
+    public void unsupportedChange(String part, int sequenceNumber) {
         unsupportedChanges.put(part, sequenceNumber);
     }
 
     /** Records an operation whose effect is unknown. */
-    void unreadable(int sequenceNumber, String reason) {
+    public void unreadable(int sequenceNumber, String reason) {
         if (unreadable == null) {
             unreadable = "operation " + sequenceNumber + " could not be decoded: " + reason;
         }
     }
 
     /** Returns false after an operation that can have changed, added or deleted any channel without being applied. */
-    boolean knowsAllChannels() {
+    public boolean knowsAllChannels() {
         return unreadable == null && unsupportedChanges.isEmpty() && parts.metadata.unknownFeature() == null;
     }
 
     /** Returns why no summary can be written that is based on another one, or null if it can. */
-    @Nullable
-    String refusal(SummaryBase base) {
+    public @Nullable String refusal(SummaryBase base) {
         if (unreadable != null) {
             return unreadable;
         }
@@ -91,7 +89,7 @@ final class SummaryWriter {
     }
 
     /** Returns the tree of a new document, without handles. */
-    SummaryNode.Tree create() {
+    public SummaryNode.Tree create() {
         SummaryBuilder channels = new SummaryBuilder();
         for (DataStore store : stores.all().values()) {
             SummaryBuilder inStore = new SummaryBuilder();
@@ -112,7 +110,7 @@ final class SummaryWriter {
      *
      * @param last the last message that the summary covers, or null if there was none since the document was loaded
      */
-    SummaryNode.Tree write(SummaryBase base, @Nullable SequencedMessage last) {
+    public SummaryNode.Tree write(SummaryBase base, @Nullable SequencedMessage last) {
         SummaryBuilder channels = new SummaryBuilder();
         for (DataStore store : stores.all().values()) {
             if (store.attached()) {
@@ -166,13 +164,13 @@ final class SummaryWriter {
      * copied: Fluid's clients would take the references in it for those of all channels that they have not seen change,
      * and collect what only newer handles refer to. Without it, they read the handles of all channels.
      */
-    static @Nullable SummaryNode deletedNodes(SummaryNode.Tree summary) {
+    public static @Nullable SummaryNode deletedNodes(SummaryNode.Tree summary) {
         SummaryNode.Tree state = summary.tree(DocumentFormat.GC);
         return state == null ? null : state.get(DELETED_NODES);
     }
 
     /** Returns a state of Fluid's garbage collection that has only {@link #deletedNodes}. */
-    static SummaryNode collected(SummaryNode deleted) {
+    public static SummaryNode collected(SummaryNode deleted) {
         return new SummaryBuilder().put(DELETED_NODES, deleted).build();
     }
 
@@ -221,7 +219,7 @@ final class SummaryWriter {
         return channel.object() != null && channel.quarantine() == null;
     }
 
-    static SummaryNode.Tree changed(Channel channel) {
+    public static SummaryNode.Tree changed(Channel channel) {
         SharedObject<?, ?> object = channel.object();
         if (object != null && channel.quarantine() == null) {
             return written(channel, object);
@@ -230,7 +228,7 @@ final class SummaryWriter {
         return unread == null ? SummaryNode.Tree.EMPTY : unread;
     }
 
-    static SummaryNode.Tree written(Channel channel, SharedObject<?, ?> object) {
+    public static SummaryNode.Tree written(Channel channel, SharedObject<?, ?> object) {
         Map<String, SummaryNode> entries = new LinkedHashMap<>(object.driver().summarize().entries());
         entries.put(DocumentFormat.ATTRIBUTES, SummaryNode.Blob.of(channel.attributes().toJson().toJson()));
         return new SummaryNode.Tree(entries);

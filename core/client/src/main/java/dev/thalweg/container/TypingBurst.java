@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * exists only while the connection sends. At other times, each key is a batch, which a store gets at once, and the
  * resubmission joins these.
  */
-final class TypingBurst {
+public final class TypingBurst {
     /** The time without a key that ends a series, in milliseconds. */
-    static final int PAUSE = 1_000;
+    public static final int PAUSE = 1_000;
 
     /** In milliseconds; 0 if nothing is collected. */
     int interval;
     /** Newer than all pending batches, and older than the operations of the {@link Outbox}. */
-    List<PendingOp> operations = new ArrayList<>();
+    public List<PendingOp> operations = new ArrayList<>();
     private final ContainerRuntime container;
     private @Nullable Subscription timer;
     private Subscription hold = () -> {};

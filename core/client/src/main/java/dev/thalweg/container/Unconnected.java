@@ -17,18 +17,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The platform and the service of a container that is only fed with messages. Time stands still, and requests fail. */
-final class Unconnected implements ServiceFactory, DocumentService, Timers, Ids {
+public final class Unconnected implements ServiceFactory, DocumentService, Timers, Ids {
     private static final Failure NO_SERVICE = Failure.permanent(405, "a replica has no service");
 
     private final String documentId;
     private final ArrayDeque<Runnable> due = new ArrayDeque<>(1);
 
-    Unconnected(String documentId) {
+    public Unconnected(String documentId) {
         this.documentId = documentId;
     }
 
     /** Runs the tasks that were scheduled without a delay. */
-    void runDue() {
+    public void runDue() {
         while (!due.isEmpty()) {
             due.removeFirst().run();
         }

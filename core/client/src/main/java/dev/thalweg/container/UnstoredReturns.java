@@ -14,10 +14,10 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Returns the work of a container without a store. It has no earlier messages, so it summarizes its present state. */
-final class UnstoredReturns implements Returns.Keeper {
-    final ReturnedStates returned;
+public final class UnstoredReturns implements Returns.Keeper {
+    public final ReturnedStates returned;
     /** Returns the {@link StoredCopy#history} of the state at a sequence number. */
-    IntFunction<@Nullable StoredCopy> history = sequenceNumber -> null;
+    public IntFunction<@Nullable StoredCopy> history = sequenceNumber -> null;
 
     private final ContainerRuntime container;
 
@@ -28,7 +28,7 @@ final class UnstoredReturns implements Returns.Keeper {
     }
 
     /** Returns the keeper of a container, which collects its returned work from the first call on. */
-    static UnstoredReturns of(ContainerRuntime container) {
+    public static UnstoredReturns of(ContainerRuntime container) {
         return container.submissions.returns.keeper instanceof UnstoredReturns keeper ? keeper
                 : new UnstoredReturns(container, new ReturnedStates());
     }

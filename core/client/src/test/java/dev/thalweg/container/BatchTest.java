@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-class BatchTest {
+public class BatchTest {
     private final Rig rig = new Rig();
 
     /** The bytes that a Fluid client sends for the same edits, from a capture. */
@@ -238,7 +238,7 @@ class BatchTest {
         return component("_E", "{\"type\":\"increment\",\"incrementAmount\":" + amount + "}");
     }
 
-    static String component(String channel, String contents) {
+    public static String component(String channel, String contents) {
         return "{\"type\":\"component\",\"contents\":{\"address\":\"A\",\"contents\":{\"content\":{\"address\":\""
                 + channel + "\",\"contents\":" + contents + "},\"type\":\"op\"}}}";
     }

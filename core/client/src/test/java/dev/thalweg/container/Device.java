@@ -29,27 +29,27 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A store on a device, and programs that use it and can be killed at any point. */
-final class Device {
+public final class Device {
     static final String DOCUMENT = "board";
 
-    final MemoryJournal disk = new MemoryJournal();
+    public final MemoryJournal disk = new MemoryJournal();
     /** Whether claims exclude each other. Browsers have no locks outside of secure contexts. */
     boolean locks = true;
-    boolean full;
+    public boolean full;
     /** The number of bytes that programs have appended. */
     long written;
     /** The streams and versions of the records that cannot be read, as {@code STREAM#VERSION}. */
-    final Set<String> damaged = new HashSet<>();
+    public final Set<String> damaged = new HashSet<>();
     /** The sizes of the blobs that the service refuses, with its responses. */
     final Map<Integer, Failure> refusedBlobs = new HashMap<>();
-    String address = "http://service";
-    ChannelTypes types;
+    public String address = "http://service";
+    public ChannelTypes types;
     ContainerSchema schema;
 
     private final Rig rig;
     private final Map<String, Program> claims = new HashMap<>();
 
-    Device(Rig rig, ContainerSchema schema) {
+    public Device(Rig rig, ContainerSchema schema) {
         this.rig = rig;
         this.schema = schema;
         types = rig.types;
@@ -57,7 +57,7 @@ final class Device {
     }
 
     /** Returns another device with a copy of the store. */
-    Device copy() {
+    public Device copy() {
         Device other = new Device(rig, schema);
         for (String stream : streams()) {
             other.disk.append(stream, Journal.ANY, records(stream), Outcome.ignored());
@@ -65,13 +65,13 @@ final class Device {
         return other;
     }
 
-    List<String> streams() {
+    public List<String> streams() {
         RecordedOutcome<List<String>> streams = new RecordedOutcome<>();
         disk.streams("", streams);
         return streams.get();
     }
 
-    List<JournalEntry> entries(String stream) {
+    public List<JournalEntry> entries(String stream) {
         RecordedOutcome<List<JournalEntry>> entries = new RecordedOutcome<>();
         disk.read(stream, 0, Integer.MAX_VALUE, entries);
         return entries.get();
@@ -81,17 +81,17 @@ final class Device {
         return entries(stream).stream().map(entry -> ((JournalEntry.Intact) entry).bytes()).toList();
     }
 
-    int bytes() {
+    public int bytes() {
         return streams().stream().flatMap(stream -> records(stream).stream()).mapToInt(record -> record.length).sum();
     }
 
     /** Starts a program, which begins to open the document. */
-    Program start(boolean online) {
+    public Program start(boolean online) {
         return new Program(online);
     }
 
     /** Starts a program, and waits until it has opened the document. */
-    Program open(boolean online) {
+    public Program open(boolean online) {
         Program program = start(online);
         rig.service.advance(1_000);
         assertThat(program.opened.get()).isNotNull();
@@ -99,14 +99,14 @@ final class Device {
     }
 
     /** A process or a tab. */
-    final class Program implements Timers, Journal {
-        final LoopbackLink link = rig.link();
-        final RecordedOutcome<StoredContainer> opened = new RecordedOutcome<>();
-        final List<Failure> failures = new ArrayList<>();
-        final List<Replacement> replacements = new ArrayList<>();
-        final List<ContainerEvent> events = new ArrayList<>();
-        final List<RejectedEdit> rejected = new ArrayList<>();
-        final DeviceStore store;
+    public final class Program implements Timers, Journal {
+        public final LoopbackLink link = rig.link();
+        public final RecordedOutcome<StoredContainer> opened = new RecordedOutcome<>();
+        public final List<Failure> failures = new ArrayList<>();
+        public final List<Replacement> replacements = new ArrayList<>();
+        public final List<ContainerEvent> events = new ArrayList<>();
+        public final List<RejectedEdit> rejected = new ArrayList<>();
+        public final DeviceStore store;
         boolean killed;
         private final ArrayDeque<Runnable> calls = new ArrayDeque<>();
 
@@ -169,12 +169,12 @@ final class Device {
             });
         }
 
-        Container container() {
+        public Container container() {
             return opened.get().container();
         }
 
         /** Waits until the store has all edits. */
-        void store() {
+        public void store() {
             RecordedOutcome<Boolean> stored = new RecordedOutcome<>();
             opened.get().whenStored(stored);
             rig.timers.advance(100);
@@ -182,7 +182,7 @@ final class Device {
         }
 
         /** Returns the list to which unsent edits are added from now on. */
-        List<UnsentEdit> receive() {
+        public List<UnsentEdit> receive() {
             List<UnsentEdit> edits = new ArrayList<>();
             opened.get().onUnsentEdit((edit, received) -> {
                 edits.add(edit);
@@ -202,13 +202,13 @@ final class Device {
         }
 
         /** Announces the end of the program, as a page does that is being left. */
-        void leave() {
+        public void leave() {
             store.ending = true;
             List.copyOf(store.open).forEach(DeviceStore.Open::ending);
         }
 
         /** Ends the program without notice. What it has sent is lost. */
-        void kill() {
+        public void kill() {
             killed = true;
             link.cut();
         }

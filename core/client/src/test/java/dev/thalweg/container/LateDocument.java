@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * form     values by field
  * </pre>
  */
-record LateDocument(Container container) {
-    static final ContainerSchema PARTS = ContainerSchema.builder().object("pages", SharedTree.TYPE)
+public record LateDocument(Container container) {
+    public static final ContainerSchema PARTS = ContainerSchema.builder().object("pages", SharedTree.TYPE)
             .object("grid", SharedMatrix.TYPE).object("folders", SharedDirectory.TYPE).object("notes", SharedMap.TYPE)
             .object("form", SharedTree.TYPE).build();
 
@@ -56,11 +56,11 @@ record LateDocument(Container container) {
         return key.startsWith("id0");
     }
 
-    static String string(@Nullable JsonValue value) {
+    public static String string(@Nullable JsonValue value) {
         return value instanceof JsonString string ? string.value() : "";
     }
 
-    void initialize() {
+    public void initialize() {
         tree("pages").initialize(PAGES, new TreeContent.Elements("Pages", List.of()));
         tree("form").initialize(FORM, new TreeContent.Fields("Form", Map.of()));
         // The first row and the first column have the ids.
@@ -68,7 +68,7 @@ record LateDocument(Container container) {
         grid().insertCols(0, 1);
     }
 
-    JsonObject read() {
+    public JsonObject read() {
         JsonObject.Builder columns = JsonObject.builder();
         JsonObject.Builder rows = JsonObject.builder();
         JsonObject.Builder notes = JsonObject.builder();
@@ -150,7 +150,7 @@ record LateDocument(Container container) {
     }
 
     /** Returns the nodes of all pages. */
-    List<TreeNode> pages() {
+    public List<TreeNode> pages() {
         List<TreeNode> pages = new ArrayList<>(list(List.of("pages")).children());
         for (int i = 0; i < pages.size(); i++) {
             pages.addAll(child(pages.get(i), "pages").children());

@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the destroyed ids, values and words of a {@link LateDocument}. It knows what users have seen and done, and no merge rule. */
-final class LateOracle {
+public final class LateOracle {
     /**
      * @param plain  whether a value that it replaces unseen may be lost, because the last write wins
      * @param target the id or the place of what it removes
      */
-    record Edit(boolean plain, @Nullable String target) {}
+    public record Edit(boolean plain, @Nullable String target) {}
 
     /**
      * @param place  the key, cell or field of a plain value
@@ -45,13 +45,13 @@ final class LateOracle {
     }
 
     /** What is missing without a reason. An undo can still bring it back. */
-    final Set<String> destroyed = new TreeSet<>();
+    public final Set<String> destroyed = new TreeSet<>();
     private final List<Work> work = new ArrayList<>();
     /* For each user, the targets of the removals that were returned. */
     private final List<Set<String>> released = new ArrayList<>();
     private Map<String, Item> saved;
 
-    LateOracle(int users, JsonObject document) {
+    public LateOracle(int users, JsonObject document) {
         saved = items(document);
         for (int i = 0; i < users; i++) {
             work.add(new Work());
@@ -60,7 +60,7 @@ final class LateOracle {
     }
 
     /** @param invented the new names, unlike those that an undo brings back */
-    void edited(int user, JsonObject earlier, JsonObject later, Edit edit, Set<String> invented) {
+    public void edited(int user, JsonObject earlier, JsonObject later, Edit edit, Set<String> invented) {
         Work own = work.get(user);
         Map<String, Item> before = items(earlier);
         Map<String, Item> after = items(later);
@@ -94,12 +94,12 @@ final class LateOracle {
     }
 
     /** Notes that a user has taken back what she has written, although her document does not show that place now. */
-    void removed(int user, Set<String> names) {
+    public void removed(int user, Set<String> names) {
         work.get(user).removed.addAll(names);
     }
 
     /** @param returned the documents with the work that the user has got back */
-    void synchronizedWith(int user, JsonObject document, List<JsonObject> returned, boolean removalReturned) {
+    public void synchronizedWith(int user, JsonObject document, List<JsonObject> returned, boolean removalReturned) {
         Work own = work.get(user);
         Map<String, Item> after = items(document);
         without(saved, after).forEach((name, item) -> {
@@ -125,7 +125,7 @@ final class LateOracle {
     }
 
     /** Notes a change whose author has seen all that was saved. */
-    void restored(JsonObject document) {
+    public void restored(JsonObject document) {
         saved = items(document);
         destroyed.removeAll(saved.keySet());
     }

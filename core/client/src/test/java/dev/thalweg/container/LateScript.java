@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The random edits of a {@link LateDocument}. A seed gives the same ones as in {@code ./dev bench late}. */
-final class LateScript {
-    enum Action {
+public final class LateScript {
+    public enum Action {
         ADD_PAGE(4), RENAME_PAGE(3), TYPE_IN_PAGE(4), REMOVE_PAGE(2), MOVE_PAGE(3), REPLACE_DETAIL(1), EDIT_DETAIL(2),
         ADD_LINE(2), REMOVE_LINE(1), WRITE_CELL(4), ADD_FOLDER(2), REMOVE_FOLDER(1), WRITE_IN_FOLDER(4), CLEAR(1),
         WRITE_NOTE(1), BEGIN_TEXT(2), TYPE_IN_TEXT(3), DELETE_NOTE(1), ENTER_VALUE(3), UNDO(3), REDO(1), JOB(0);
@@ -42,19 +42,19 @@ final class LateScript {
     private static final Edit OTHER = new Edit(false, null);
 
     /** The names that the last edit has invented. */
-    final Set<String> invented = new HashSet<>();
+    public final Set<String> invented = new HashSet<>();
     private int state;
     private int names;
     private double first;
     private double second;
     private JsonObject shown = JsonObject.EMPTY;
 
-    LateScript(int seed) {
+    public LateScript(int seed) {
         state = seed;
     }
 
     /** Returns a number from 0 to 1 of the generator Mulberry32, which is also short in JavaScript. */
-    double random() {
+    public double random() {
         state += 0x6d2b79f5;
         int bits = (state ^ (state >>> 15)) * (state | 1);
         bits ^= bits + (bits ^ (bits >>> 7)) * (bits | 61);
@@ -62,18 +62,18 @@ final class LateScript {
     }
 
     /** Draws the next action, and the numbers that choose its targets. */
-    Action next() {
+    public Action next() {
         Action action = pick(WEIGHTED, random());
         first = random();
         second = random();
         return action;
     }
 
-    <T> T first(List<T> options) {
+    public <T> T first(List<T> options) {
         return pick(options, first);
     }
 
-    void fill(LateDocument document) {
+    public void fill(LateDocument document) {
         for (List<String> list : List.of(PAGES, COLUMNS, ROWS, List.of("folders"))) {
             for (int i = 0; i < 3; i++) {
                 add(document, list);
@@ -83,8 +83,7 @@ final class LateScript {
     }
 
     /** Makes an edit and describes it, or returns null if the document has nothing to which it applies. */
-    @Nullable
-    Edit apply(Action action, LateDocument document, JsonObject content, UndoRedoStackManager undo) {
+    public @Nullable Edit apply(Action action, LateDocument document, JsonObject content, UndoRedoStackManager undo) {
         shown = content;
         invented.clear();
         List<List<String>> notes = KEYS.stream().map(key -> List.of("notes", key)).toList();

@@ -20,16 +20,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A service that loses broadcast messages and returns recorded ones in small pages. */
-final class LossyService {
+public final class LossyService {
     final Rig.Peer peer;
     int dropNext;
     int pageSize = Integer.MAX_VALUE;
     /** The last sequence number that was deleted from the record. */
-    int deleted;
+    public int deleted;
     /** Whether each request for recorded messages fails with 410. */
     boolean gone;
     /** The messages in the log tail of the latest summary. */
-    List<SequencedMessage> logTail = List.of();
+    public List<SequencedMessage> logTail = List.of();
     /** If this is set, connections are opened only when their task in the list is run. */
     @Nullable
     List<Runnable> connects;
@@ -37,11 +37,11 @@ final class LossyService {
     int concurrent;
     private int open;
 
-    LossyService(Rig.Peer peer) {
+    public LossyService(Rig.Peer peer) {
         this.peer = peer;
     }
 
-    ServiceFactory over(ServiceFactory service) {
+    public ServiceFactory over(ServiceFactory service) {
         return new ServiceFactory() {
             @Override
             public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {

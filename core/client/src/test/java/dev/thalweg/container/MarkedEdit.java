@@ -35,11 +35,11 @@ import java.util.function.ToIntBiFunction;
  * @param make      makes the edit with a mark
  * @param count     returns how often a document has the mark
  */
-record MarkedEdit(String name, boolean hasResult, BiConsumer<Container, String> make,
+public record MarkedEdit(String name, boolean hasResult, BiConsumer<Container, String> make,
         ToIntBiFunction<Container, String> count) {
-    static final ContainerSchema SCHEMA = schema();
+    public static final ContainerSchema SCHEMA = schema();
 
-    static final List<MarkedEdit> ALL = List.of(
+    public static final List<MarkedEdit> ALL = List.of(
             of(SharedMap.TYPE, false, (map, mark) -> map.set(mark, JsonValue.of(1))),
             of(SharedDirectory.TYPE, false, (root, mark) -> root.createSubDirectory("d" + mark.charAt(0) % 3)
                     .set(mark, JsonValue.of(1))),
@@ -82,18 +82,18 @@ record MarkedEdit(String name, boolean hasResult, BiConsumer<Container, String> 
     }
 
     /** Gives the tree of a new document its root, a list of marks. */
-    static void initialize(Container document) {
+    public static void initialize(Container document) {
         get(document, SharedTree.TYPE).initialize(new TreeSchema(FieldSchema.required("marks"),
                 Map.of("marks", new NodeSchema.ArrayNode(List.of(TreeSchema.STRING)))),
                 new TreeContent.Elements("marks", List.of()));
     }
 
     /** Returns the initial object of a type. */
-    static <C extends SharedObject<?, ?>> C get(Container document, ChannelType<C> type) {
+    public static <C extends SharedObject<?, ?>> C get(Container document, ChannelType<C> type) {
         return document.object(type.attributes().type(), type);
     }
 
-    static <C extends SharedObject<?, ?>> MarkedEdit of(ChannelType<C> type, boolean hasResult,
+    public static <C extends SharedObject<?, ?>> MarkedEdit of(ChannelType<C> type, boolean hasResult,
             BiConsumer<C, String> make) {
         return new MarkedEdit(type.attributes().type(), hasResult,
                 (document, mark) -> make.accept(get(document, type), mark),

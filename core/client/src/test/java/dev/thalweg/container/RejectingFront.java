@@ -24,20 +24,20 @@ import java.util.function.Predicate;
  * Rejects batches by their text before they reach the in-memory service, and locks its document. Unlike there, a nack
  * overtakes the acknowledgements of earlier batches.
  */
-final class RejectingFront {
-    static final String REASON = "Not allowed";
+public final class RejectingFront {
+    public static final String REASON = "Not allowed";
 
     Predicate<String> forbidden = text -> text.contains("forbidden");
     /** Whether a connection can resume after a rejection, which released services do not permit. */
     boolean resumes = true;
-    int rejections;
+    public int rejections;
     /** The number of batches that clients have sent. */
     int received;
     private final Rig rig;
     private final List<Runnable> disconnections = new ArrayList<>();
     private boolean locked;
 
-    RejectingFront(Rig rig) {
+    public RejectingFront(Rig rig) {
         this.rig = rig;
         rig.front = link -> proxy(ServiceFactory.class, (method, args) -> {
             Object result = method.invoke(link, args);

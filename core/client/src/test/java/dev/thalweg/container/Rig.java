@@ -38,28 +38,28 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** An in-memory service and the clients of one document. */
-final class Rig {
-    static final ContainerSchema SCHEMA = ContainerSchema.builder().object("gauges", SharedMap.TYPE)
+public final class Rig {
+    public static final ContainerSchema SCHEMA = ContainerSchema.builder().object("gauges", SharedMap.TYPE)
             .object("sandbags", SharedCounter.TYPE).build();
-    static final Client SUMMARIZER = ContainerServices.SUMMARIZER;
+    public static final Client SUMMARIZER = ContainerServices.SUMMARIZER;
 
-    final LoopbackTimers timers = new LoopbackTimers(1_795_198_255_354.0);
-    final LoopbackIds ids = new LoopbackIds(7);
-    final LoopbackService service;
-    ContainerOptions options = ContainerOptions.DEFAULT;
+    public final LoopbackTimers timers = new LoopbackTimers(1_795_198_255_354.0);
+    public final LoopbackIds ids = new LoopbackIds(7);
+    public final LoopbackService service;
+    public ContainerOptions options = ContainerOptions.DEFAULT;
     Runnable beforeRestore = () -> {};
-    ChannelTypes types = ChannelTypes.of(SharedMap.TYPE, SharedCounter.TYPE);
-    String documentId = "";
+    public ChannelTypes types = ChannelTypes.of(SharedMap.TYPE, SharedCounter.TYPE);
+    public String documentId = "";
     /** Stands between each client and the service. */
-    UnaryOperator<ServiceFactory> front = link -> link;
+    public UnaryOperator<ServiceFactory> front = link -> link;
     private ContainerSchema schema = SCHEMA;
     private boolean checked;
 
-    Rig() {
+    public Rig() {
         this(LoopbackOptions.DEFAULT);
     }
 
-    Rig(LoopbackOptions options) {
+    public Rig(LoopbackOptions options) {
         service = new LoopbackService(timers, ids, options);
     }
 
@@ -68,37 +68,37 @@ final class Rig {
      *
      * @param types the channel types of all clients
      */
-    Rig(ContainerSchema schema, ChannelType<?>... types) {
+    public Rig(ContainerSchema schema, ChannelType<?>... types) {
         this();
         this.schema = schema;
         this.types = ChannelTypes.of(types);
     }
 
     /** Makes the service check the batches of later clients, as the real one does. */
-    Rig checked() {
+    public Rig checked() {
         checked = true;
         return this;
     }
 
-    LoopbackLink link() {
+    public LoopbackLink link() {
         return checked ? service.link(JsonObject.of("id", JsonValue.of("keeper")), List.of(Scopes.READ, Scopes.WRITE))
                 : service.link();
     }
 
     /** Returns a client with a detached document. */
-    Peer detached() {
+    public Peer detached() {
         LoopbackLink link = link();
         return new Peer(link, Container.create(services(link, ContainerServices.WRITER), schema));
     }
 
     /** Returns a connected client that has created the document. */
-    Peer create() {
+    public Peer create() {
         Peer peer = detached();
         attach(peer);
         return peer;
     }
 
-    void attach(Peer peer) {
+    public void attach(Peer peer) {
         RecordedOutcome<String> box = new RecordedOutcome<>();
         peer.container.attach(box);
         service.settle();
@@ -106,17 +106,17 @@ final class Rig {
     }
 
     /** Returns another connected client that has loaded the document. */
-    Peer join() {
+    public Peer join() {
         return join(ContainerServices.WRITER);
     }
 
-    Peer join(Client client) {
+    public Peer join(Client client) {
         Peer peer = load(client, schema);
         assertThat(peer.container.connectionState()).isEqualTo(ConnectionState.CONNECTED);
         return peer;
     }
 
-    Peer load(Client client, ContainerSchema schema) {
+    public Peer load(Client client, ContainerSchema schema) {
         LoopbackLink link = link();
         RecordedOutcome<Container> box = new RecordedOutcome<>();
         Container.load(services(link, client), documentId, schema, box);
@@ -124,12 +124,12 @@ final class Rig {
         return new Peer(link, box.get());
     }
 
-    ContainerServices services(LoopbackLink link, Client client) {
+    public ContainerServices services(LoopbackLink link, Client client) {
         return new ContainerServices(front.apply(link), timers, ids, types, options, client);
     }
 
     /** Creates a document with this tree as its first summary. */
-    void found(SummaryNode.Tree tree) {
+    public void found(SummaryNode.Tree tree) {
         RecordedOutcome<String> box = new RecordedOutcome<>();
         service.link().create("", tree, box);
         service.settle();
@@ -137,7 +137,7 @@ final class Rig {
     }
 
     /** Replaces the document by a new one with the same id, to which no client has connected. */
-    void recreate() {
+    public void recreate() {
         Peer creator = detached();
         RecordedOutcome<String> id = new RecordedOutcome<>();
         creator.container.attach(Outcome.then(id, created -> {
@@ -148,12 +148,12 @@ final class Rig {
         restore(LoopbackBackup.of(service, id.get()));
     }
 
-    LoopbackBackup backup() {
+    public LoopbackBackup backup() {
         return LoopbackBackup.of(service, documentId);
     }
 
     /** Restores the document. This takes time, so that later messages have other timestamps than the lost ones. */
-    void restore(LoopbackBackup backup) {
+    public void restore(LoopbackBackup backup) {
         service.advance(1);
         beforeRestore.run();
         backup.restore(service, documentId);
@@ -165,26 +165,26 @@ final class Rig {
     }
 
     /** Returns the recorded contents of all runtime operations. */
-    List<SequencedMessage> operations() {
+    public List<SequencedMessage> operations() {
         return service.log(documentId).stream().filter(message -> message.type() == MessageType.OP).toList();
     }
 
     /** A connection without a container, to send invalid messages. */
-    final class Raw implements DeltaListener {
+    public final class Raw implements DeltaListener {
         final LoopbackLink link = service.link();
-        final DeltaConnection connection;
+        public final DeltaConnection connection;
         private int csn;
         @Nullable
         Connected connected;
 
-        Raw() {
+        public Raw() {
             connection = link.open(documentId).connect(
                     new ConnectionRequest(ContainerServices.WRITER, ConnectionMode.WRITE, false), this);
             service.settle();
         }
 
         /** Sends runtime operations as one batch, each with its metadata or null. */
-        void submit(String... contentsAndMetadata) {
+        public void submit(String... contentsAndMetadata) {
             List<DocumentMessage> batch = new ArrayList<>();
             for (int i = 0; i < contentsAndMetadata.length; i += 2) {
                 String metadata = contentsAndMetadata[i + 1];
@@ -196,13 +196,13 @@ final class Rig {
             service.settle();
         }
 
-        void submit(DocumentMessage message) {
+        public void submit(DocumentMessage message) {
             csn++;
             connection.submit(List.of(message));
             service.settle();
         }
 
-        int nextCsn() {
+        public int nextCsn() {
             return csn + 1;
         }
 
@@ -227,37 +227,36 @@ final class Rig {
     }
 
     /** A container and its events. */
-    static final class Peer {
-        final LoopbackLink link;
-        final Container container;
+    public static final class Peer {
+        public final LoopbackLink link;
+        public final Container container;
         final List<ContainerEvent> events = new ArrayList<>();
-        final List<RejectedEdit> rejected = new ArrayList<>();
+        public final List<RejectedEdit> rejected = new ArrayList<>();
 
-        Peer(LoopbackLink link, Container container) {
+        public Peer(LoopbackLink link, Container container) {
             this.link = link;
             this.container = container;
             container.subscribe(events::add);
             container.onRejectedEdit(rejected::add);
         }
 
-        SharedMap gauges() {
+        public SharedMap gauges() {
             return container.object("gauges", SharedMap.TYPE);
         }
 
-        SharedCounter sandbags() {
+        public SharedCounter sandbags() {
             return container.object("sandbags", SharedCounter.TYPE);
         }
 
-        void set(String key, int value) {
+        public void set(String key, int value) {
             gauges().set(key, JsonValue.of(value));
         }
 
-        @Nullable
-        JsonValue get(String key) {
+        public @Nullable JsonValue get(String key) {
             return gauges().get(key);
         }
 
-        <E extends ContainerEvent> List<E> events(Class<E> type) {
+        public <E extends ContainerEvent> List<E> events(Class<E> type) {
             return events.stream().filter(type::isInstance).map(type::cast).toList();
         }
 
@@ -267,7 +266,7 @@ final class Rig {
         }
     }
 
-    static void assertSame(Peer... peers) {
+    public static void assertSame(Peer... peers) {
         for (Peer peer : peers) {
             assertThat(peer.gauges().snapshot()).isEqualTo(peers[0].gauges().snapshot());
             assertThat(peer.sandbags().snapshot()).isEqualTo(peers[0].sandbags().snapshot());

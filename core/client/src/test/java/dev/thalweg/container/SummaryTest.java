@@ -21,7 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-class SummaryTest {
+public class SummaryTest {
     private final Rig rig = new Rig();
 
     @Test
@@ -377,7 +377,7 @@ class SummaryTest {
     }
 
     /** A document of a Fluid client with a channel and parts that this program does not support. */
-    static SummaryNode.Tree foreign() {
+    public static SummaryNode.Tree foreign() {
         String attributes = "{\"type\":\"https://graph.microsoft.com/types/%\",\"snapshotFormatVersion\":\"0.2\","
                 + "\"packageVersion\":\"2.111.0\"}";
         SummaryNode.Tree root = new SummaryBuilder().text("header", "{\"blobs\":[],\"content\":{\"ci\":{\"csn\":0,"

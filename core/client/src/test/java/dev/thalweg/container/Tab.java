@@ -12,30 +12,30 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A browser's tab that has a document open without a store. */
-final class Tab {
+public final class Tab {
     /** The returned work that the present page has received. */
-    final List<ReturnedWork<Container>> returned = new ArrayList<>();
-    LoopbackLink link;
+    public final List<ReturnedWork<Container>> returned = new ArrayList<>();
+    public LoopbackLink link;
     /** What the next page finds. */
-    List<JsonObject> records = List.of();
+    public List<JsonObject> records = List.of();
 
     private final Rig rig;
     private final ContainerSchema schema;
     private @Nullable Container container;
     private @Nullable TabWork work;
 
-    Tab(Rig rig, ContainerSchema schema) {
+    public Tab(Rig rig, ContainerSchema schema) {
         this.rig = rig;
         this.schema = schema;
         link = rig.link();
     }
 
-    Container container() {
+    public Container container() {
         return Objects.requireNonNull(container);
     }
 
     /** Loads a page, and waits until it has opened the document. */
-    Tab open() {
+    public Tab open() {
         link = rig.link();
         container = null;
         returned.clear();
@@ -55,7 +55,7 @@ final class Tab {
     }
 
     /** Returns what the page would leave now. */
-    List<JsonObject> describe() {
+    public List<JsonObject> describe() {
         container().flush();
         TabWork present = Objects.requireNonNull(work);
         try {
@@ -68,12 +68,12 @@ final class Tab {
     }
 
     /** Ends the page. Its messages that are on their way may still arrive. */
-    void leave() {
+    public void leave() {
         records = describe();
         container().dispose();
     }
 
-    Tab reload() {
+    public Tab reload() {
         leave();
         return open();
     }

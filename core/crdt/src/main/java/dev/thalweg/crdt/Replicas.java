@@ -3,7 +3,7 @@ package dev.thalweg.crdt;
 import dev.thalweg.json.ProtocolException;
 
 /** Validates replica ids. */
-final class Replicas {
+public final class Replicas {
     /** The maximum length in UTF-16 code units. A UUID has 36. */
     static final int MAX_LENGTH = 256;
 
@@ -14,7 +14,7 @@ final class Replicas {
      *
      * @throws IllegalArgumentException if it is not valid
      */
-    static String require(String replica) {
+    public static String require(String replica) {
         if (replica.isEmpty() || replica.length() > MAX_LENGTH) {
             throw new IllegalArgumentException(
                     "a replica id must have 1 to " + MAX_LENGTH + " characters, this one has " + replica.length());
@@ -27,7 +27,7 @@ final class Replicas {
      *
      * @throws ProtocolException if it is not valid
      */
-    static String read(String replica, String what) throws ProtocolException {
+    public static String read(String replica, String what) throws ProtocolException {
         if (replica.isEmpty() || replica.length() > MAX_LENGTH) {
             throw new ProtocolException(
                     what + ": a replica id must have 1 to " + MAX_LENGTH + " characters, this one has "

@@ -23,7 +23,7 @@ public final class Listeners<E> {
         return () -> remove(listener);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return listeners.isEmpty();
     }
 

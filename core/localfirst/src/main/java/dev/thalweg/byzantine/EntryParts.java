@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Divides consecutive operations of an agent into parts that fit into one entry each. */
-final class EntryParts {
+public final class EntryParts {
     private final List<SignedDocument.Stretch> out;
     private EventId first;
     private List<EventId> parents;
@@ -19,19 +19,19 @@ final class EntryParts {
      *
      * @param out receives the parts
      */
-    EntryParts(EventId first, List<EventId> parents, List<SignedDocument.Stretch> out) {
+    public EntryParts(EventId first, List<EventId> parents, List<SignedDocument.Stretch> out) {
         this.first = first;
         this.parents = parents;
         this.out = out;
     }
 
-    void add(JsonValue operation, int more) {
+    public void add(JsonValue operation, int more) {
         operations.add(operation);
         events += more;
     }
 
     /** Ends the current part, unless it is empty. */
-    void cut() {
+    public void cut() {
         if (events == 0) {
             return;
         }

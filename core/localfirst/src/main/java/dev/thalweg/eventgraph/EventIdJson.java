@@ -6,14 +6,14 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 
 /** Event ids as JSON: {@code [agent, sequence]}. */
-final class EventIdJson {
+public final class EventIdJson {
     private EventIdJson() {}
 
-    static JsonArray write(EventId id) {
+    public static JsonArray write(EventId id) {
         return JsonArray.of(JsonValue.of(id.agent()), JsonValue.of(id.sequence()));
     }
 
-    static EventId read(JsonValue json) throws ProtocolException {
+    public static EventId read(JsonValue json) throws ProtocolException {
         JsonArray id = JsonCasts.array(json, "an event id");
         if (id.size() != 2) {
             throw new ProtocolException("an event id must have an agent and a number, was " + id.size() + " values");

@@ -6,9 +6,9 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 
 /** The nesting limit for values in documents. */
-final class Nesting {
+public final class Nesting {
     /** The limit for a single value, without the objects and arrays around it in messages and files. */
-    static final int MAX = JsonLimits.DEFAULT.maxDepth();
+    public static final int MAX = JsonLimits.DEFAULT.maxDepth();
 
     private Nesting() {}
 
@@ -17,7 +17,7 @@ final class Nesting {
      *
      * @throws IllegalArgumentException if it exceeds the limit
      */
-    static void require(JsonValue value) {
+    public static void require(JsonValue value) {
         JsonDepth.require(value, MAX);
     }
 
@@ -26,7 +26,7 @@ final class Nesting {
      *
      * @throws ProtocolException if it exceeds the limit
      */
-    static JsonValue check(JsonValue value) throws ProtocolException {
+    public static JsonValue check(JsonValue value) throws ProtocolException {
         if (JsonDepth.exceeds(value, MAX)) {
             throw new ProtocolException("a value has more than " + MAX + " nested arrays and objects");
         }

@@ -12,10 +12,10 @@ import java.util.List;
  * Row operations in JSON: {@code {"type":"insert","tbl":"t","row_id":"r","values":[["c",1]]}}, and
  * accordingly for the other types.
  */
-final class RowJson {
+public final class RowJson {
     private RowJson() {}
 
-    static JsonObject write(RowOperation operation) {
+    public static JsonObject write(RowOperation operation) {
         return switch (operation) {
             case RowOperation.Insert insert ->
                     head("insert", insert.table(), insert.row()).put("values", pairs(insert.values())).build();
@@ -40,7 +40,7 @@ final class RowJson {
         return new JsonArray(pairs);
     }
 
-    static RowOperation read(JsonValue json) throws ProtocolException {
+    public static RowOperation read(JsonValue json) throws ProtocolException {
         JsonObject object = JsonCasts.object(json, "an operation");
         String table = object.string("tbl");
         String row = object.string("row_id");
@@ -56,7 +56,7 @@ final class RowJson {
         };
     }
 
-    static RowOperation undo(String table, String row, int from, int to, boolean redo)
+    public static RowOperation undo(String table, String row, int from, int to, boolean redo)
             throws ProtocolException {
         if (to <= from) {
             throw new ProtocolException("invalid range to undo: events " + from + " to " + to);

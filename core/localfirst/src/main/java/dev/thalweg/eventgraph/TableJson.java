@@ -37,7 +37,7 @@ public final class TableJson {
         return EventRun.toJson(events(runs));
     }
 
-    static List<EventRun> events(List<TableRun> runs) {
+    public static List<EventRun> events(List<TableRun> runs) {
         List<EventRun> events = new ArrayList<>(runs.size());
         for (TableRun run : runs) {
             List<JsonValue> operations = new ArrayList<>(run.operations().size());
@@ -58,7 +58,7 @@ public final class TableJson {
         return readRuns(EventRun.read(DocumentKind.TABLES, json));
     }
 
-    static List<TableRun> readRuns(List<EventRun> events) throws ProtocolException {
+    public static List<TableRun> readRuns(List<EventRun> events) throws ProtocolException {
         List<TableRun> runs = new ArrayList<>(events.size());
         for (EventRun run : events) {
             List<RowOperation> operations = new ArrayList<>(run.operations().size());

@@ -26,7 +26,7 @@ public final class TextJson {
         return EventRun.toJson(document.eventsSince(vector, Integer.MAX_VALUE));
     }
 
-    static EventRun event(TextRun run, int time) {
+    public static EventRun event(TextRun run, int time) {
         List<JsonValue> operations = new ArrayList<>(run.operations().size());
         for (TextOperation operation : run.operations()) {
             operations.add(write(operation));
@@ -53,7 +53,7 @@ public final class TextJson {
         return readRuns(EventRun.read(DocumentKind.TEXT, json));
     }
 
-    static List<TextRun> readRuns(List<EventRun> events) throws ProtocolException {
+    public static List<TextRun> readRuns(List<EventRun> events) throws ProtocolException {
         List<TextRun> runs = new ArrayList<>(events.size());
         for (EventRun run : events) {
             List<TextOperation> operations = new ArrayList<>(run.operations().size());

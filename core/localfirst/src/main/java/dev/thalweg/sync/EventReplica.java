@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Adapts an {@link EventDocument} to the interfaces of hubs and sessions. */
-final class EventReplica<C> implements PersistedDocument<C> {
+public final class EventReplica<C> implements PersistedDocument<C> {
     private final EventDocument<C> document;
     private double memory;
 
-    EventReplica(EventDocument<C> document) {
+    public EventReplica(EventDocument<C> document) {
         this.document = document;
     }
 
-    EventDocument<C> document() {
+    public EventDocument<C> document() {
         return document;
     }
 

@@ -31,7 +31,7 @@ public record Heartbeat(double now, int bytes) {
     }
 
     /** Reads {@link #toJson}. Returns null if it is another message. */
-    static @Nullable Heartbeat read(JsonValue message) {
+    public static @Nullable Heartbeat read(JsonValue message) {
         if (message instanceof JsonObject object && object.get("type") instanceof JsonString type
                 && type.value().equals(TYPE) && object.get("now") instanceof JsonNumber now) {
             return new Heartbeat(now.value(),
@@ -46,7 +46,7 @@ public record Heartbeat(double now, int bytes) {
     }
 
     /** Adds a request for heartbeats to a join message. */
-    static JsonObject ask(JsonObject join) {
+    public static JsonObject ask(JsonObject join) {
         return join.with(TYPE, JsonValue.of(true));
     }
 

@@ -36,7 +36,7 @@ public final class HttpSyncTransport implements SyncTransport {
         this(http, base, SessionTokens.of(token));
     }
 
-    HttpSyncTransport(Http http, String base, SessionTokens tokens) {
+    public HttpSyncTransport(Http http, String base, SessionTokens tokens) {
         this.http = http;
         this.base = base.endsWith("/") ? base.substring(0, base.length() - 1) : base;
         this.tokens = tokens;

@@ -33,18 +33,18 @@ public final class HubMessages {
     }
 
     /** Returns {@code {"type":"snapshot","entries":{namespace:{key:entry}},"left":{peer:clock}}}. */
-    static JsonObject snapshot(EphemeralState state) {
+    public static JsonObject snapshot(EphemeralState state) {
         return of("snapshot", state);
     }
 
     /** Returns whether a message that {@link #read} accepts is a {@link #snapshot}. */
-    static boolean isSnapshot(JsonValue json) {
+    public static boolean isSnapshot(JsonValue json) {
         return json instanceof JsonObject object && object.get("type") instanceof JsonString type
                 && type.value().equals("snapshot");
     }
 
     /** Returns {@code {"type":"ephemeral_diff","entries":{namespace:{key:entry}},"left":{peer:clock}}}. */
-    static JsonObject diff(EphemeralState state) {
+    public static JsonObject diff(EphemeralState state) {
         return of("ephemeral_diff", state);
     }
 
@@ -61,12 +61,12 @@ public final class HubMessages {
      * Returns {@code {"type":"peer_left","peer_id","clock"}}: removes the peer's entries up to that clock, 0 if it has
      * none.
      */
-    static JsonObject left(String peer, int clock) {
+    public static JsonObject left(String peer, int clock) {
         return message("peer_left").put("peer_id", peer).put("clock", clock).build();
     }
 
     /** Returns {@code {"type":"events","events":[run],"kind"}}, without {@code kind} for tables. */
-    static JsonObject events(DocumentKind kind, List<EventRun> runs) {
+    public static JsonObject events(DocumentKind kind, List<EventRun> runs) {
         return SyncJson.putKind(message("events").put("events", EventRun.toJson(runs)), kind).build();
     }
 
@@ -105,23 +105,23 @@ public final class HubMessages {
     }
 
     /** Adds a request for binary messages to a join message, and the first pull if there is one. */
-    static JsonObject askForBinary(JsonObject join, @Nullable JsonObject pull) {
+    public static JsonObject askForBinary(JsonObject join, @Nullable JsonObject pull) {
         JsonObject binary = join.with("binary", JsonValue.of(Frames.VERSION));
         return pull == null ? binary : binary.with("pull", pull);
     }
 
     /** Returns whether a message is a {@link #welcome}. */
-    static boolean isWelcome(JsonObject message) {
+    public static boolean isWelcome(JsonObject message) {
         return JsonValue.of("welcome").equals(message.get("type"));
     }
 
     /** Returns {@code {"type":"welcome","binary","writes","now"}}, which accepts binary messages. */
-    static JsonObject welcome(boolean writes, double now) {
+    public static JsonObject welcome(boolean writes, double now) {
         return message("welcome").put("binary", Frames.VERSION).put("writes", writes).put("now", now).build();
     }
 
     /** Returns whether a message is {@link #tokenExpiring}. */
-    static boolean isTokenExpiring(JsonValue json) {
+    public static boolean isTokenExpiring(JsonValue json) {
         return json instanceof JsonObject object && JsonValue.of(TOKEN_EXPIRING).equals(object.get("type"));
     }
 
@@ -159,7 +159,7 @@ public final class HubMessages {
      * @param peer the peer that sent the message; it may write only its own entries
      * @param now the current time, which replaces later timestamps of clocks that are ahead
      */
-    static EphemeralState readUpdate(JsonValue json, String peer, double now) throws ProtocolException {
+    public static EphemeralState readUpdate(JsonValue json, String peer, double now) throws ProtocolException {
         JsonObject object = JsonCasts.object(json, "a message");
         String type = object.string("type");
         if (!type.equals("ephemeral_update")) {

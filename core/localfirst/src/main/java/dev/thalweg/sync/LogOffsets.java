@@ -14,9 +14,9 @@ import java.util.Map;
  * A position is identified by a hash of everything before it. So no replica can claim a position that it has not read
  * up to, and a log that has lost entries has different positions from there on.
  */
-final class LogOffsets {
+public final class LogOffsets {
     /** The start of every log. */
-    static final String START = "";
+    public static final String START = "";
     /* A replica that reads more logs concurrently reads some of them again. */
     private static final int MAX_LOGS = 16;
 
@@ -28,7 +28,7 @@ final class LogOffsets {
     }
 
     /** Returns a copy of the latest position in each log, with the number of items before it. */
-    Map<String, Integer> latest() {
+    public Map<String, Integer> latest() {
         return new LinkedHashMap<>(offsets);
     }
 
@@ -37,16 +37,16 @@ final class LogOffsets {
      *
      * @param log the positions of the log
      */
-    boolean areMissingIn(Map<String, Integer> log) {
+    public boolean areMissingIn(Map<String, Integer> log) {
         return offsets.entrySet().stream().noneMatch(offset -> offset.getValue().equals(log.get(offset.getKey())));
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return offsets.isEmpty();
     }
 
     /** Removes all positions. */
-    void clear() {
+    public void clear() {
         offsets.clear();
     }
 
@@ -57,7 +57,7 @@ final class LogOffsets {
      * @param names the names of the items
      * @param own the positions of the reader's own log by number of items, because the other log may begin with it
      */
-    void read(EventRun run, List<String> names, List<String> own) {
+    public void read(EventRun run, List<String> names, List<String> own) {
         int before = run.first().sequence();
         List<String> from = new ArrayList<>();
         if (before < own.size()) {

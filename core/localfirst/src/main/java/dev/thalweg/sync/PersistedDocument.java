@@ -8,7 +8,7 @@ import java.util.Collection;
  *
  * @param <C> the type of a change
  */
-interface PersistedDocument<C> extends SyncDocument<C> {
+public interface PersistedDocument<C> extends SyncDocument<C> {
     /** Returns the number of runs of events that are pending because dependencies are missing. */
     int waiting();
 

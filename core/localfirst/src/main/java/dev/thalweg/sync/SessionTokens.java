@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the tokens of a session and remembers what the last one permits. */
-final class SessionTokens {
+public final class SessionTokens {
     private final Source source;
     private @Nullable String last;
     private boolean writes = true;
@@ -35,12 +35,12 @@ final class SessionTokens {
     }
 
     /** Returns tokens from a supplier that renews them itself. */
-    static SessionTokens of(Supplier<String> tokens) {
+    public static SessionTokens of(Supplier<String> tokens) {
         return new SessionTokens((rejected, outcome) -> outcome.succeeded(tokens.get()));
     }
 
     /** Returns tokens from a provider. They are cached until they are about to expire or are rejected. */
-    static SessionTokens of(TokenProvider provider, Timers timers, TokenProvider.Request request) {
+    public static SessionTokens of(TokenProvider provider, Timers timers, TokenProvider.Request request) {
         try {
             JournalLimits.name(request.tenantId() + "/" + request.documentId());
         } catch (IllegalArgumentException e) {
@@ -62,7 +62,7 @@ final class SessionTokens {
      * @param rejected a token that the server has rejected, or null
      * @param outcome receives the token
      */
-    void get(@Nullable String rejected, Outcome<String> outcome) {
+    public void get(@Nullable String rejected, Outcome<String> outcome) {
         source.token(rejected, Outcome.then(outcome, token -> {
             if (!token.equals(last)) {
                 last = token;
@@ -73,14 +73,14 @@ final class SessionTokens {
     }
 
     /** Records what the server has said about a token. */
-    void permits(String token, boolean edits) {
+    public void permits(String token, boolean edits) {
         if (token.equals(last)) {
             allow(edits && allowsEdits(token));
         }
     }
 
     /** Sets what is called after {@link #allowEdits} has changed. */
-    void onChange(Runnable listener) {
+    public void onChange(Runnable listener) {
         changed = listener;
     }
 
@@ -92,7 +92,7 @@ final class SessionTokens {
     }
 
     /** Returns whether the last token permits edits, as far as that is known. */
-    boolean allowEdits() {
+    public boolean allowEdits() {
         return writes;
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
  * Converts signed entries and proofs to event runs, the format in which all documents are exchanged. Each item is one
  * operation.
  */
-final class SignedRuns {
+public final class SignedRuns {
     private SignedRuns() {}
 
     /**
@@ -26,8 +26,8 @@ final class SignedRuns {
      * @param changes the new items
      * @param refused the reasons of rejected items
      */
-    record Merge(List<SignedItem> changes, List<ProtocolException> refused) implements Merged<List<SignedItem>> {
-        Merge {
+    public record Merge(List<SignedItem> changes, List<ProtocolException> refused) implements Merged<List<SignedItem>> {
+        public Merge {
             changes = List.copyOf(changes);
             refused = List.copyOf(refused);
         }
@@ -39,14 +39,14 @@ final class SignedRuns {
     }
 
     /** Returns the name of an item. The digest of an entry is not checked here. */
-    static String name(SignedItem item) {
+    public static String name(SignedItem item) {
         return switch (item) {
             case SignedEntry entry -> entry.digest();
             case EquivocationProof proof -> CanonicalJson.digest(EntryJson.write(proof));
         };
     }
 
-    static List<String> names(List<SignedItem> items) {
+    public static List<String> names(List<SignedItem> items) {
         List<String> names = new ArrayList<>(items.size());
         items.forEach(item -> names.add(name(item)));
         return names;
@@ -58,13 +58,13 @@ final class SignedRuns {
      * @param source the position after them in a log, or the agent that sends them
      * @param before the number of preceding items there
      */
-    static EventRun write(String source, int before, List<SignedItem> items) {
+    public static EventRun write(String source, int before, List<SignedItem> items) {
         List<JsonValue> operations = new ArrayList<>(items.size());
         items.forEach(item -> operations.add(EntryJson.write(item)));
         return new EventRun(new EventId(source, before), List.of(), 1, items.size(), operations);
     }
 
-    static List<SignedItem> read(EventRun run) throws ProtocolException {
+    public static List<SignedItem> read(EventRun run) throws ProtocolException {
         List<SignedItem> items = new ArrayList<>(run.length());
         for (JsonValue operation : run.operations()) {
             items.add(EntryJson.read(operation));

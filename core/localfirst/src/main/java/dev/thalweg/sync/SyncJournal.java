@@ -83,7 +83,7 @@ public final class SyncJournal {
      *
      * @param check the check for signed entries that are pushed later
      */
-    static void open(Journal journal, String stream, String agent, SyncLimits limits, EntryCheck check,
+    public static void open(Journal journal, String stream, String agent, SyncLimits limits, EntryCheck check,
             Outcome<SyncJournal> outcome) {
         open(journal, stream, agent, limits, new SyncDocuments(check), outcome);
     }
@@ -127,7 +127,7 @@ public final class SyncJournal {
      * @param upTo the version to reach at least
      * @param impossible called instead of {@code reached} if the document must be read again
      */
-    void catchUp(int upTo, Runnable reached, Runnable impossible) {
+    public void catchUp(int upTo, Runnable reached, Runnable impossible) {
         // Pending events that became ready would be part of the document, but in no record.
         if (!(journal instanceof SharedJournal) || upTo <= version || hasPending()) {
             impossible.run();
@@ -183,18 +183,17 @@ public final class SyncJournal {
     }
 
     /** Returns the version of the last record that was read or appended. */
-    int version() {
+    public int version() {
         return version;
     }
 
     /** Returns the version of the snapshot that was read, or 0. */
-    int snapshotVersion() {
+    public int snapshotVersion() {
         return snapshotVersion;
     }
 
     /** Returns the document, or null if there are no events yet. */
-    @Nullable
-    PersistedDocument<?> document() {
+    public @Nullable PersistedDocument<?> document() {
         return document;
     }
 
@@ -217,7 +216,7 @@ public final class SyncJournal {
      *
      * @throws ProtocolException if the document is of another kind
      */
-    PersistedDocument<?> documentOf(DocumentKind kind) throws ProtocolException {
+    public PersistedDocument<?> documentOf(DocumentKind kind) throws ProtocolException {
         PersistedDocument<?> current = document;
         if (current == null) {
             current = documents.create(kind, agent);
@@ -229,12 +228,12 @@ public final class SyncJournal {
     }
 
     /** Returns the error message for a request that expects another kind of document. */
-    static String otherKind(PersistedDocument<?> document, DocumentKind asked) {
+    public static String otherKind(PersistedDocument<?> document, DocumentKind asked) {
         return "the document is of kind " + document.kind().label() + ", not " + asked.label();
     }
 
     /** Discards the document if it has no events, so that its kind is open again. */
-    void discardEmpty() {
+    public void discardEmpty() {
         PersistedDocument<?> current = document;
         if (current != null && current.size() == 0 && current.waiting() == 0) {
             document = null;

@@ -10,11 +10,11 @@ import java.util.Map;
  * Operations on version vectors. A version vector maps each agent to the number of its events that a replica has, which
  * are always the first ones.
  */
-final class VersionVectors {
+public final class VersionVectors {
     private VersionVectors() {}
 
     /** Returns the number of events in some runs, at most {@link Integer#MAX_VALUE}. */
-    static int count(List<EventRun> events) {
+    public static int count(List<EventRun> events) {
         int count = 0;
         for (EventRun run : events) {
             count = (int) Math.min(Integer.MAX_VALUE, (long) count + run.length());
@@ -23,7 +23,7 @@ final class VersionVectors {
     }
 
     /** Returns how many of some events are not in a version vector. */
-    static int countMissing(List<EventRun> events, Map<String, Integer> vector) {
+    public static int countMissing(List<EventRun> events, Map<String, Integer> vector) {
         int count = count(events);
         for (EventRun run : events) {
             count -= Math.max(0, Math.min(run.length(),
@@ -33,7 +33,7 @@ final class VersionVectors {
     }
 
     /** Returns how many events of one version vector are not in another. */
-    static int countMissing(Map<String, Integer> of, Map<String, Integer> vector) {
+    public static int countMissing(Map<String, Integer> of, Map<String, Integer> vector) {
         int count = 0;
         for (Map.Entry<String, Integer> each : of.entrySet()) {
             count += Math.max(0, each.getValue() - vector.getOrDefault(each.getKey(), 0));
@@ -42,19 +42,19 @@ final class VersionVectors {
     }
 
     /** Adds events to a version vector. */
-    static void add(List<EventRun> events, Map<String, Integer> vector) {
+    public static void add(List<EventRun> events, Map<String, Integer> vector) {
         for (EventRun run : events) {
             vector.merge(run.first().agent(), run.first().sequence() + run.length(), Math::max);
         }
     }
 
     /** Returns the number of a document's first events that a version vector is known to contain. */
-    static int prefix(Map<String, Integer> vector) {
+    public static int prefix(Map<String, Integer> vector) {
         return vector instanceof PrefixVector prefixed ? prefixed.prefix() : 0;
     }
 
     /** Returns the version vector of the events that are in both of two others. */
-    static Map<String, Integer> common(Map<String, Integer> one, Map<String, Integer> other) {
+    public static Map<String, Integer> common(Map<String, Integer> one, Map<String, Integer> other) {
         Map<String, Integer> common = new HashMap<>();
         one.forEach((agent, count) -> {
             int both = Math.min(count, other.getOrDefault(agent, 0));
@@ -66,7 +66,7 @@ final class VersionVectors {
     }
 
     /** Returns a copy of a version vector with events added. */
-    static Map<String, Integer> with(Map<String, Integer> vector, List<EventRun> events) {
+    public static Map<String, Integer> with(Map<String, Integer> vector, List<EventRun> events) {
         Map<String, Integer> sum = vector instanceof PrefixVector prefixed ? new PrefixVector(vector, prefixed.prefix())
                 : new HashMap<>(vector);
         add(events, sum);

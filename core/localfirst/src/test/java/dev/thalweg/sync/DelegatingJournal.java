@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A journal in memory whose methods a test can override. */
-class DelegatingJournal implements Journal {
+public class DelegatingJournal implements Journal {
     private final MemoryJournal memory = new MemoryJournal();
 
     @Override

@@ -13,19 +13,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Requests to a hub whose outcome is known when they return, for tests with a journal in memory. */
-final class HubFixture {
-    static final DocumentKind TABLES = DocumentKind.TABLES;
+public final class HubFixture {
+    public static final DocumentKind TABLES = DocumentKind.TABLES;
     static final SyncLimits LIMITS = new SyncLimits(1000, 100, 5);
 
     private HubFixture() {}
 
-    static SyncHub open(Journal journal) {
+    public static SyncHub open(Journal journal) {
         RecordedOutcome<SyncHub> opened = new RecordedOutcome<>();
         SyncHub.open(journal, "t/d", LIMITS, EphemeralLimits.DEFAULT, opened);
         return opened.get();
     }
 
-    static EventRun write(TableDocument tables, String row, int value) {
+    public static EventRun write(TableDocument tables, String row, int value) {
         int before = tables.graph().size();
         if (tables.row("t", row) == null) {
             tables.insert("t", row, JsonObject.of("v", JsonValue.of(value)));
@@ -47,13 +47,13 @@ final class HubFixture {
         return reply.failure();
     }
 
-    static SyncClient.SyncReport sync(TableDocument tables, SyncTransport hub) {
+    public static SyncClient.SyncReport sync(TableDocument tables, SyncTransport hub) {
         RecordedOutcome<SyncClient.SyncReport> report = new RecordedOutcome<>();
         new SyncClient<>(tables, hub, LIMITS, changes -> {}).sync(report);
         return report.get();
     }
 
-    static SyncState state(SyncHub hub) {
+    public static SyncState state(SyncHub hub) {
         RecordedOutcome<SyncState> state = new RecordedOutcome<>();
         hub.state(state);
         return state.get();

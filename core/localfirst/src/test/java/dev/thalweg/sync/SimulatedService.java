@@ -30,7 +30,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A service with one document, and the network between it and its clients, in simulated time. */
-final class SimulatedService {
+public final class SimulatedService {
     /** Returned by {@link #proxy} to drop a request. */
     static final Http.Response LOST = new Http.Response(0, "", 0);
     private static final double LATENCY = 10;
@@ -64,7 +64,7 @@ final class SimulatedService {
 
     private record Alarm(double at, int number, Runnable task) {}
 
-    SimulatedService() {
+    public SimulatedService() {
         hub = open();
     }
 
@@ -104,7 +104,7 @@ final class SimulatedService {
     }
 
     /** Advances the time. Exceptions of tasks are ignored, as an event loop would only log them. */
-    void pass(double millis) {
+    public void pass(double millis) {
         double end = now + millis;
         while (true) {
             Alarm next = alarms.stream().filter(alarm -> alarm.at <= end)
@@ -130,7 +130,7 @@ final class SimulatedService {
      *
      * @param ahead how far its clock is ahead, in milliseconds
      */
-    Platform machine(double ahead) {
+    public Platform machine(double ahead) {
         class Clock implements Timers, WakeUps {
             @Override
             public Subscription onWakeUp(WakeUps.Listener listener) {

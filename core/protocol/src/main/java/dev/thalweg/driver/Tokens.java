@@ -36,7 +36,7 @@ public final class Tokens {
     /* New tokens in a row that the service has refused with 403. */
     private int forbidden;
     /** The user until there is a token. */
-    JsonObject firstUser = JsonObject.EMPTY;
+    public JsonObject firstUser = JsonObject.EMPTY;
 
     /** Creates an empty cache. */
     public Tokens(TokenProvider provider, Timers timers, String tenant, String documentId) {
@@ -69,13 +69,12 @@ public final class Tokens {
     }
 
     /** Returns the last token, or null. */
-    @Nullable
-    String last() {
+    public @Nullable String last() {
         return token;
     }
 
     /** Returns the scopes of the last token, or {@link Scopes#ALL} if they are unknown. */
-    List<String> scopes() {
+    public List<String> scopes() {
         JsonObject claims = token == null ? null : claims(token);
         try {
             return claims != null && claims.get("scopes") instanceof JsonArray scopes ? scopes.strings() : Scopes.ALL;
@@ -85,18 +84,18 @@ public final class Tokens {
     }
 
     /** Returns the user claim of the last token, or {@link #firstUser}. */
-    JsonObject user() {
+    public JsonObject user() {
         JsonObject claims = token == null ? null : claims(token);
         return claims != null && claims.get("user") instanceof JsonObject user ? user : firstUser;
     }
 
     /** Records that the service has refused a new token with 403, and returns whether another one is worth trying. */
-    boolean forbidden() {
+    public boolean forbidden() {
         return ++forbidden < RetryPolicy.MAX_TOKENS;
     }
 
     /** Records that the service has accepted a token. */
-    void accepted() {
+    public void accepted() {
         forbidden = 0;
     }
 
@@ -150,7 +149,7 @@ public final class Tokens {
     }
 
     /** Returns when a JWT expires in milliseconds since 1970, or infinity if it cannot be decoded. */
-    static double expiry(String jwt) {
+    public static double expiry(String jwt) {
         JsonObject claims = claims(jwt);
         return claims != null && claims.get("exp") instanceof JsonNumber seconds ? seconds.value() * 1000
                 : Double.POSITIVE_INFINITY;

@@ -80,7 +80,7 @@ public final class PrivateFolder {
     }
 
     /** Creates an empty file if it is missing. SQLite gives its additional files the same permissions. */
-    static void prepareFile(Path file) throws IOException {
+    public static void prepareFile(Path file) throws IOException {
         FileAttribute<?>[] attributes = posix(file)
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(FILE)}
                 : new FileAttribute<?>[0];

@@ -20,22 +20,22 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a cell: the sequenced value and this client's pending operations. Readers see the result of the
  * newest pending operation.
  */
-final class CellKernel implements IndependentKernel<CellOperation, CellEvent>, EarlierView.Source, RemovingKernel {
+public final class CellKernel implements IndependentKernel<CellOperation, CellEvent>, EarlierView.Source,
+        RemovingKernel {
     private final PendingOperations<CellOperation> pending = new PendingOperations<>();
     private @Nullable JsonValue sequenced;
 
-    CellKernel(@Nullable JsonValue sequenced) {
+    public CellKernel(@Nullable JsonValue sequenced) {
         this.sequenced = sequenced;
     }
 
     /** Returns the visible value, or null if the cell is empty. */
-    @Nullable
-    JsonValue get() {
+    public @Nullable JsonValue get() {
         CellOperation newest = pending.newest();
         return newest == null ? sequenced : value(newest);
     }
 
-    boolean pending() {
+    public boolean pending() {
         return pending.size() > 0;
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The summary format of a cell: the blob {@code header} contains {@code {"value":v}}, or {@code {}} if the cell is
  * empty.
  */
-final class CellSummary {
+public final class CellSummary {
     private static final String HEADER = "header";
 
     private CellSummary() {}
@@ -22,7 +22,7 @@ final class CellSummary {
         return new SummaryBuilder().text(HEADER, header.toJson()).build();
     }
 
-    static @Nullable JsonValue read(SummaryNode.Tree summary) throws ProtocolException {
+    public static @Nullable JsonValue read(SummaryNode.Tree summary) throws ProtocolException {
         String text = summary.requireText(HEADER, "a cell's summary");
         return JsonCasts.object(JsonValue.parse(text), HEADER).get("value");
     }

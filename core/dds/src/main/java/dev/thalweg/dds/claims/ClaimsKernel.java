@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * the key was free. No holder that replaced a free key can have sequence number 0. A resubmission after a reconnect
  * keeps the reference. With a newer one, it could replace a holder its author did not know.
  */
-final class ClaimsKernel implements Kernel<ClaimsOperation, ClaimsEvent> {
+public final class ClaimsKernel implements Kernel<ClaimsOperation, ClaimsEvent> {
     private final Map<String, Holding> holdings = new HashMap<>();
     private final PendingOperations<Claim> pending = new PendingOperations<>();
     private final Map<String, Claim> pendingByKey = new HashMap<>();
@@ -38,30 +38,28 @@ final class ClaimsKernel implements Kernel<ClaimsOperation, ClaimsEvent> {
     /** The holder of a key and the sequence number at which it got the key. */
     record Holding(JsonValue value, int sequenceNumber) {}
 
-    ClaimsKernel(Map<String, Holding> holdings) {
+    public ClaimsKernel(Map<String, Holding> holdings) {
         this.holdings.putAll(holdings);
     }
 
-    @Nullable
-    JsonValue holder(String key) {
+    public @Nullable JsonValue holder(String key) {
         Holding holding = holdings.get(key);
         return holding == null ? null : holding.value;
     }
 
     /** Returns the keys with a holder, sorted by UTF-16 code unit. */
-    List<String> keys() {
+    public List<String> keys() {
         List<String> keys = new ArrayList<>(holdings.keySet());
         keys.sort(String::compareTo);
         return keys;
     }
 
-    @Nullable
-    Claim pending(String key) {
+    public @Nullable Claim pending(String key) {
         return pendingByKey.get(key);
     }
 
     /** Returns an operation that replaces the current holder. */
-    Claim claim(String key, JsonValue value) {
+    public Claim claim(String key, JsonValue value) {
         Holding holding = holdings.get(key);
         return new Claim(key, value, holding == null ? 0 : holding.sequenceNumber);
     }

@@ -18,7 +18,7 @@ import java.util.Objects;
  * The summary format of claims: the blob {@code header} contains
  * {@code {"claims":[{"key":…,"sequenceNumber":…,"value":…},…],"version":1}}, sorted by key.
  */
-final class ClaimsSummary {
+public final class ClaimsSummary {
     private static final String HEADER = "header";
     private static final int VERSION = 1;
 
@@ -40,7 +40,7 @@ final class ClaimsSummary {
         return new SummaryBuilder().text(HEADER, header.toJson()).build();
     }
 
-    static Map<String, ClaimsKernel.Holding> read(SummaryNode.Tree summary) throws ProtocolException {
+    public static Map<String, ClaimsKernel.Holding> read(SummaryNode.Tree summary) throws ProtocolException {
         String text = summary.requireText(HEADER, "a claims summary");
         JsonObject header = JsonCasts.object(JsonValue.parse(text), HEADER);
         header.integer("version", VERSION, VERSION);

@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a counter: the sequenced value and the sum of this client's pending increments. Additions
  * commute, so readers see the sum of both.
  */
-final class CounterKernel implements IndependentKernel<CounterOperation, CounterEvent>, UndoKernel<CounterEvent> {
+public final class CounterKernel implements IndependentKernel<CounterOperation, CounterEvent>,
+        UndoKernel<CounterEvent> {
     /** Null until a counter has this kernel. */
-    @Nullable
-    PendingUndos undos;
+    public @Nullable PendingUndos undos;
     private final PendingOperations<Increment> pending = new PendingOperations<>();
     private double sequenced;
     private double pendingAmount;
@@ -34,19 +34,19 @@ final class CounterKernel implements IndependentKernel<CounterOperation, Counter
     /* The increments that are no longer pending, and are not resubmitted. */
     private final List<Increment> dropped = new ArrayList<>(0);
 
-    CounterKernel(double sequenced) {
+    public CounterKernel(double sequenced) {
         this.sequenced = sequenced;
     }
 
-    double value() {
+    public double value() {
         return sequenced + pendingAmount;
     }
 
-    double sequencedValue() {
+    public double sequencedValue() {
         return sequenced;
     }
 
-    double pendingAmount() {
+    public double pendingAmount() {
         return pendingAmount;
     }
 

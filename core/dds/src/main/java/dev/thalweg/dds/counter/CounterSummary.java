@@ -8,7 +8,7 @@ import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
 
 /** The summary format of a counter: the blob {@code header} contains {@code {"value":n}}. */
-final class CounterSummary {
+public final class CounterSummary {
     private static final String HEADER = "header";
 
     private CounterSummary() {}
@@ -17,7 +17,7 @@ final class CounterSummary {
         return new SummaryBuilder().text(HEADER, JsonObject.of("value", JsonValue.of(value)).toJson()).build();
     }
 
-    static double read(SummaryNode.Tree summary) throws ProtocolException {
+    public static double read(SummaryNode.Tree summary) throws ProtocolException {
         String text = summary.requireText(HEADER, "a counter's summary");
         return JsonCasts.object(JsonValue.parse(text), HEADER).number("value");
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The pending undos and redos of a counter. They are dropped if another client has reverted the same increment. */
 @SuppressWarnings("ReferenceEquality") // Different increments can have the same amount.
-final class PendingUndos {
+public final class PendingUndos {
     private static final class Undo {
         final Increment increment;
         /* See EditContext and Restores.count. */
@@ -44,7 +44,7 @@ final class PendingUndos {
     private final List<Undo> undos = new ArrayList<>(0);
     private final List<Increment> returned = new ArrayList<>(0);
 
-    PendingUndos(Restores restores, CurrentEdit currentEdit) {
+    public PendingUndos(Restores restores, CurrentEdit currentEdit) {
         this.restores = restores;
         this.currentEdit = currentEdit;
     }

@@ -5,9 +5,9 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 
 /** Validates integers that a double represents exactly. */
-final class SafeInteger {
+public final class SafeInteger {
     /** The largest one, JavaScript's {@code Number.MAX_SAFE_INTEGER}. */
-    static final double MAX = 9007199254740991.0;
+    public static final double MAX = 9007199254740991.0;
 
     private SafeInteger() {}
 

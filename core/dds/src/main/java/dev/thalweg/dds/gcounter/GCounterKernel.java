@@ -9,10 +9,10 @@ import dev.thalweg.json.ProtocolException;
 import java.util.List;
 
 /** The state machine of a grow-only counter. */
-final class GCounterKernel extends DeltaKernel<GCounter, GCounterOperation, GCounterEvent> {
+public final class GCounterKernel extends DeltaKernel<GCounter, GCounterOperation, GCounterEvent> {
     private final String replica;
 
-    GCounterKernel(String replica, GCounter sequenced) {
+    public GCounterKernel(String replica, GCounter sequenced) {
         super(sequenced);
         this.replica = replica;
     }
@@ -22,7 +22,7 @@ final class GCounterKernel extends DeltaKernel<GCounter, GCounterOperation, GCou
      *
      * @throws IllegalArgumentException if this replica's count would exceed 2^53 - 1
      */
-    GCounterOperation increment(double amount) {
+    public GCounterOperation increment(double amount) {
         return new GCounterOperation.Increment(amount, seen().increment(replica, amount));
     }
 

@@ -7,14 +7,13 @@ import dev.thalweg.json.ProtocolException;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of a grow-only set. */
-final class GSetKernel extends SetKernel<GSet, GSetOperation> {
-    GSetKernel(GSet sequenced) {
+public final class GSetKernel extends SetKernel<GSet, GSetOperation> {
+    public GSetKernel(GSet sequenced) {
         super(sequenced);
     }
 
     /** Returns an operation that adds an element, or null if the set already contains it. */
-    @Nullable
-    GSetOperation add(String element) {
+    public @Nullable GSetOperation add(String element) {
         return seen().contains(element) ? null : new GSetOperation.Add(element, seen().add(element));
     }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a map. It translates map operations and events for {@link KeyedValues}, which implements the
  * rules.
  */
-final class MapKernel
+public final class MapKernel
         implements IndependentKernel<MapOperation, MapEvent>, UndoKernel<MapEvent>, EarlierView.Source, RemovingKernel {
     private static final KeyedValues.Wording<MapEvent> EVENTS = new KeyedValues.Wording<>() {
         @Override
@@ -49,8 +49,7 @@ final class MapKernel
     };
 
     /** Null until a map has this kernel. */
-    @Nullable
-    CurrentEdit currentEdit;
+    public @Nullable CurrentEdit currentEdit;
 
     private final KeyedValues<MapEvent> values = new KeyedValues<>(EVENTS);
     private final ArrayDeque<MapOperation> order = new ArrayDeque<>();
@@ -78,12 +77,11 @@ final class MapKernel
         }
     }
 
-    MapKernel(Map<String, JsonValue> sequenced) {
+    public MapKernel(Map<String, JsonValue> sequenced) {
         sequenced.forEach(values::load);
     }
 
-    @Nullable
-    JsonValue get(String key) {
+    public @Nullable JsonValue get(String key) {
         return values.get(key);
     }
 
@@ -92,17 +90,17 @@ final class MapKernel
         return values.sequenced().get(key);
     }
 
-    int size() {
+    public int size() {
         return values.size();
     }
 
     /** Returns whether the visible value of a key, or its absence, results from a pending operation. */
-    boolean pending(String key) {
+    public boolean pending(String key) {
         return values.pending(key);
     }
 
     /** Visits the visible entries in order. */
-    void visit(KeyedValues.Visitor visitor) {
+    public void visit(KeyedValues.Visitor visitor) {
         values.visit(visitor);
     }
 

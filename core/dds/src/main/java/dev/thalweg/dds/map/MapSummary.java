@@ -20,7 +20,7 @@ import java.util.Map;
  * {@code content}. A value of at least {@value #MIN_SEPARATE_LENGTH} characters of JSON has a blob of its own. The
  * other entries are split into blobs of at most {@value #MAX_BLOB_LENGTH} characters.
  */
-final class MapSummary {
+public final class MapSummary {
     private static final String HEADER = "header";
     private static final int MIN_SEPARATE_LENGTH = 8 * 1024;
     private static final int MAX_BLOB_LENGTH = 16 * 1024;
@@ -63,7 +63,7 @@ final class MapSummary {
      *
      * @throws ProtocolException if the summary is invalid
      */
-    static Map<String, JsonValue> read(SummaryNode.Tree summary) throws ProtocolException {
+    public static Map<String, JsonValue> read(SummaryNode.Tree summary) throws ProtocolException {
         JsonObject header = content(summary, HEADER);
         Map<String, JsonValue> values = new LinkedHashMap<>();
         if (!(header.get("blobs") instanceof JsonArray blobs)) {

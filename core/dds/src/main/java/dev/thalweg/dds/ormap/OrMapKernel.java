@@ -27,7 +27,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of an observed-remove map. */
-final class OrMapKernel
+public final class OrMapKernel
         implements LatticeKernel<OrMapOperation, OrMapEvent>, EarlierView.Source, RetainingKernel, RemovingKernel {
     private static final KeyState ABSENT = new KeyState(false, false, null);
 
@@ -46,7 +46,7 @@ final class OrMapKernel
     private final PendingKeys pending = new PendingKeys();
     private OptimisticState<HidingMap<OrMapValue>> state;
 
-    OrMapKernel(OrMapMode mode, String replica, HidingMap<OrMapValue> sequenced) {
+    public OrMapKernel(OrMapMode mode, String replica, HidingMap<OrMapValue> sequenced) {
         this.mode = mode;
         this.replica = replica;
         this.state = new OptimisticState<>(sequenced);
@@ -55,27 +55,27 @@ final class OrMapKernel
     /** The visible state of a key. */
     private record KeyState(boolean present, boolean removing, @Nullable OrMapValue value) {}
 
-    OrMapMode mode() {
+    public OrMapMode mode() {
         return mode;
     }
 
-    HidingMap<OrMapValue> seen() {
+    public HidingMap<OrMapValue> seen() {
         return state.seen();
     }
 
-    HidingMap<OrMapValue> sequencedState() {
+    public HidingMap<OrMapValue> sequencedState() {
         return state.sequenced();
     }
 
-    boolean pending(String key) {
+    public boolean pending(String key) {
         return pending.has(key);
     }
 
-    boolean removing(String key) {
+    public boolean removing(String key) {
         return pending.willRemove(key, state.seen());
     }
 
-    OrMapOperation open(String key) {
+    public OrMapOperation open(String key) {
         return new OrMapOperation.Open(key, state.seen().add(replica, key, null));
     }
 
@@ -84,7 +84,7 @@ final class OrMapKernel
      *
      * @throws IllegalArgumentException if the sum of this replica's increments or decrements would exceed 2^53 - 1
      */
-    OrMapOperation increment(String key, double amount) {
+    public OrMapOperation increment(String key, double amount) {
         PNCounter change = tally(state.seen().value(key)).update(replica, amount);
         return new OrMapOperation.Increment(key, amount,
                 state.seen().add(replica, key, new OrMapValue.Tally(change)));
@@ -97,8 +97,7 @@ final class OrMapKernel
      *
      * @param earlier if not null, the counter of a reset that is made again. Of other replicas, only its sums are cancelled
      */
-    @Nullable
-    OrMapOperation reset(String key, @Nullable PNCounter earlier) {
+    public @Nullable OrMapOperation reset(String key, @Nullable PNCounter earlier) {
         PNCounter counter = tally(state.seen().value(key));
         PNCounter change = cancel(counter.increments(), -1, earlier == null ? null : earlier.decrements())
                 .join(cancel(counter.decrements(), 1, earlier == null ? null : earlier.increments()));
@@ -125,14 +124,13 @@ final class OrMapKernel
      *
      * @param now the last processed sequence number
      */
-    OrMapOperation write(String key, JsonValue value, int now) {
+    public OrMapOperation write(String key, JsonValue value, int now) {
         LWWRegister change = LWWRegister.of(Stamp.after(stamp(state.seen(), key), now, replica), value);
         return new OrMapOperation.Write(key, state.seen().add(replica, key, new OrMapValue.Register(change)));
     }
 
     /** Returns an operation that removes a key, or null if the key does not exist or its removal is already pending. */
-    @Nullable
-    OrMapOperation remove(String key) {
+    public @Nullable OrMapOperation remove(String key) {
         return !state.seen().has(key) || removing(key) ? null
                 : new OrMapOperation.Remove(key, state.seen().remove(key));
     }
@@ -390,7 +388,7 @@ final class OrMapKernel
         return map.value(key) instanceof OrMapValue.Register register ? register.register().stamp() : null;
     }
 
-    static PNCounter tally(@Nullable OrMapValue value) {
+    public static PNCounter tally(@Nullable OrMapValue value) {
         return value instanceof OrMapValue.Tally tally ? tally.counter() : PNCounter.ZERO;
     }
 }

@@ -25,7 +25,7 @@ public enum OrMapMode {
     }
 
     /** Returns an empty map. */
-    HidingMap<OrMapValue> empty() {
+    public HidingMap<OrMapValue> empty() {
         return HidingMap.of(this::read);
     }
 

@@ -12,7 +12,7 @@ import dev.thalweg.storage.SummaryNode;
  * The summary format of an OR-map: the blob {@code header} contains
  * {@code {"mode":"tally"|"register","state":{…},"version":1}}.
  */
-final class OrMapSummary {
+public final class OrMapSummary {
     private static final String HEADER = "header";
     private static final int VERSION = 1;
 
@@ -24,7 +24,7 @@ final class OrMapSummary {
         return new SummaryBuilder().text(HEADER, header.toJson()).build();
     }
 
-    static HidingMap<OrMapValue> read(SummaryNode.Tree summary, OrMapMode mode) throws ProtocolException {
+    public static HidingMap<OrMapValue> read(SummaryNode.Tree summary, OrMapMode mode) throws ProtocolException {
         String text = summary.requireText(HEADER, "an OR-map's summary");
         JsonObject header = JsonCasts.object(JsonValue.parse(text), HEADER);
         header.integer("version", VERSION, VERSION);

@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of an observed-remove set. */
-final class OrSetKernel extends SetKernel<ORSet, OrSetOperation> {
+public final class OrSetKernel extends SetKernel<ORSet, OrSetOperation> {
     private final String replica;
 
-    OrSetKernel(String replica, ORSet sequenced) {
+    public OrSetKernel(String replica, ORSet sequenced) {
         super(sequenced);
         this.replica = replica;
     }
@@ -24,13 +24,12 @@ final class OrSetKernel extends SetKernel<ORSet, OrSetOperation> {
      * Returns an operation that adds an element. It is not redundant if the set already contains the element, because
      * it protects the element from concurrent removals.
      */
-    OrSetOperation add(String element) {
+    public OrSetOperation add(String element) {
         return new OrSetOperation.Add(element, seen().add(replica, element));
     }
 
     /** Returns an operation that removes an element, or null if the set does not contain it. */
-    @Nullable
-    OrSetOperation remove(String element) {
+    public @Nullable OrSetOperation remove(String element) {
         return seen().contains(element) ? new OrSetOperation.Remove(element, seen().remove(element)) : null;
     }
 

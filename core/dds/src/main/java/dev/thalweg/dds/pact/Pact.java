@@ -6,7 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a key: its accepted value and its proposal, at least one of which is present. */
-final class Pact {
+public final class Pact {
     final String key;
     final int number;
     @Nullable
@@ -15,12 +15,12 @@ final class Pact {
     Proposal proposal;
 
     /** A proposed value that has not been accepted yet. */
-    static final class Proposal {
-        final @Nullable JsonValue value;
+    public static final class Proposal {
+        public final @Nullable JsonValue value;
         final boolean own;
 
         /** The client ids whose signoffs are missing, in the order in which the clients joined. */
-        final Set<String> signoffs;
+        public final Set<String> signoffs;
 
         Proposal(@Nullable JsonValue value, boolean own, Iterable<String> signoffs) {
             this.value = value;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * accepted value. It is accepted when every client that was in the quorum at its sequence number has signed it off or
  * left.
  */
-final class PactKernel implements Kernel<PactOperation, PactEvent>, RetainingKernel {
+public final class PactKernel implements Kernel<PactOperation, PactEvent>, RetainingKernel {
     /*
      * `signoffsByClient` finds the proposals that wait for a client without a scan of all keys. When a client leaves,
      * proposals that waited only for it are accepted at the sequence number of the leave, in the order of their keys.
@@ -50,7 +50,7 @@ final class PactKernel implements Kernel<PactOperation, PactEvent>, RetainingKer
      *
      * @param pacts the keys in the order of their first proposals
      */
-    PactKernel(Map<String, Pact> pacts) {
+    public PactKernel(Map<String, Pact> pacts) {
         this.pacts = pacts;
         for (Pact pact : pacts.values()) {
             addToIndex(pact);
@@ -61,17 +61,16 @@ final class PactKernel implements Kernel<PactOperation, PactEvent>, RetainingKer
      * Returns all keys with an accepted value or proposal, including deleted ones, in the order of their first
      * proposals.
      */
-    Iterable<String> keys() {
+    public Iterable<String> keys() {
         return pacts.keySet();
     }
 
-    @Nullable
-    AcceptedPact accepted(String key) {
+    public @Nullable AcceptedPact accepted(String key) {
         Pact pact = pacts.get(key);
         return pact == null ? null : pact.accepted;
     }
 
-    Pact.@Nullable Proposal proposal(String key) {
+    public Pact.@Nullable Proposal proposal(String key) {
         Pact pact = pacts.get(key);
         return pact == null ? null : pact.proposal;
     }
@@ -80,7 +79,7 @@ final class PactKernel implements Kernel<PactOperation, PactEvent>, RetainingKer
      * Returns the keys whose proposals wait for a client's signoff, in order, without those for which an accept is
      * pending.
      */
-    List<String> keysToSignOff(String clientId) {
+    public List<String> keysToSignOff(String clientId) {
         List<String> keys = new ArrayList<>();
         for (Pact pact : expecting(clientId)) {
             if (!pendingAccepts.contains(pact.key)) {
@@ -91,7 +90,7 @@ final class PactKernel implements Kernel<PactOperation, PactEvent>, RetainingKer
     }
 
     /** Returns whether a key's proposal waits for a client's signoff and no accept is pending. */
-    boolean mustSignOff(String key, String clientId) {
+    public boolean mustSignOff(String key, String clientId) {
         Pact.Proposal proposal = proposal(key);
         return proposal != null && proposal.signoffs.contains(clientId) && !pendingAccepts.contains(key);
     }
@@ -162,19 +161,19 @@ final class PactKernel implements Kernel<PactOperation, PactEvent>, RetainingKer
     }
 
     /** Returns and removes the events for proposals that were dropped instead of resubmitted. */
-    List<PactEvent> takeDropped() {
+    public List<PactEvent> takeDropped() {
         List<PactEvent> taken = dropped;
         dropped = new ArrayList<>();
         return taken;
     }
 
     /** Returns whether any proposal waits for a client's signoff. */
-    boolean isExpected(String clientId) {
+    public boolean isExpected(String clientId) {
         return signoffsByClient.containsKey(clientId);
     }
 
     /** Processes a client's leave. */
-    List<PactEvent> left(String clientId, int sequenceNumber) {
+    public List<PactEvent> left(String clientId, int sequenceNumber) {
         List<PactEvent> events = new ArrayList<>();
         for (Pact pact : expecting(clientId)) {
             events.addAll(signOff(pact.key, clientId, sequenceNumber, false));

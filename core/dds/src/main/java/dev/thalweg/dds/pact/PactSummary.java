@@ -18,7 +18,7 @@ import java.util.Map;
  * {@code [[key,{"accepted":{"value":…,"sequenceNumber":…},"pending":{"value":…,"expectedSignoffs":[…]}}],…]} in the
  * order of first proposals. {@code value} is omitted for deletions.
  */
-final class PactSummary {
+public final class PactSummary {
     private static final String HEADER = "header";
 
     private PactSummary() {}
@@ -31,7 +31,7 @@ final class PactSummary {
         return new SummaryBuilder().text(HEADER, new JsonArray(pairs).toJson()).build();
     }
 
-    static Map<String, Pact> read(SummaryNode.Tree summary) throws ProtocolException {
+    public static Map<String, Pact> read(SummaryNode.Tree summary) throws ProtocolException {
         String text = summary.requireText(HEADER, "a pact map's summary");
         Map<String, Pact> pacts = new LinkedHashMap<>();
         for (JsonValue each : JsonCasts.array(JsonValue.parse(text), HEADER).values()) {

@@ -14,10 +14,10 @@ import java.util.List;
  * operation carries the author's counts after the update, and the higher count is always the later one, so duplicates
  * have no effect.
  */
-final class PnCounterKernel extends DeltaKernel<PNCounter, PnCounterOperation, PnCounterEvent> {
+public final class PnCounterKernel extends DeltaKernel<PNCounter, PnCounterOperation, PnCounterEvent> {
     private final String replica;
 
-    PnCounterKernel(String replica, PNCounter sequenced) {
+    public PnCounterKernel(String replica, PNCounter sequenced) {
         super(sequenced);
         this.replica = replica;
     }
@@ -27,7 +27,7 @@ final class PnCounterKernel extends DeltaKernel<PNCounter, PnCounterOperation, P
      *
      * @throws IllegalArgumentException if this replica's count would exceed 2^53 - 1
      */
-    PnCounterOperation update(double amount) {
+    public PnCounterOperation update(double amount) {
         return new PnCounterOperation.Update(amount, seen().update(replica, amount));
     }
 

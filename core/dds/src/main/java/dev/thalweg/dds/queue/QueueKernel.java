@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * and position. If an acquisition id is used twice, the second job gets the position of the first, whose item is lost.
  * Correct clients do not do this; the behavior is Fluid's.
  */
-final class QueueKernel implements Kernel<QueueOperation, QueueEvent>, RemovingKernel {
+public final class QueueKernel implements Kernel<QueueOperation, QueueEvent>, RemovingKernel {
     /** The owner of items that are acquired in a detached document. No client has this id. */
     private static final String NOBODY = "";
 
@@ -51,12 +51,12 @@ final class QueueKernel implements Kernel<QueueOperation, QueueEvent>, RemovingK
     private record Tracked(Job job, int position) {}
 
     /** Returns the available items, in the order in which they will be acquired. */
-    Collection<JsonValue> items() {
+    public Collection<JsonValue> items() {
         return items;
     }
 
     /** Returns the acquired items in the order of their acquisition. */
-    List<Job> jobs() {
+    public List<Job> jobs() {
         List<Job> all = new ArrayList<>(jobs.size());
         for (Tracked tracked : jobs.values()) {
             all.add(tracked.job);
@@ -65,7 +65,7 @@ final class QueueKernel implements Kernel<QueueOperation, QueueEvent>, RemovingK
     }
 
     /** Returns a copy of a client's acquired items in the order of their acquisition. */
-    List<Job> jobsOf(@Nullable String clientId) {
+    public List<Job> jobsOf(@Nullable String clientId) {
         TreeMap<Integer, Job> owned = byOwner.get(owner(clientId));
         return owned == null ? List.of() : new ArrayList<>(owned.values());
     }
@@ -85,7 +85,7 @@ final class QueueKernel implements Kernel<QueueOperation, QueueEvent>, RemovingK
     }
 
     /** Returns a client's items to the end of the queue after it has left the quorum. */
-    List<QueueEvent> left(@Nullable String clientId) {
+    public List<QueueEvent> left(@Nullable String clientId) {
         List<QueueEvent> events = new ArrayList<>();
         for (Job job : jobsOf(clientId)) {
             untrack(job.acquireId());

@@ -16,7 +16,7 @@ import java.util.List;
  * The blob {@code jobTracking} contains pairs of an acquisition id and {@code {"value":…,"clientId":…}}, in the order
  * of acquisition.
  */
-final class QueueSummary {
+public final class QueueSummary {
     private static final String HEADER = "header";
     private static final String JOBS = "jobTracking";
 
@@ -32,7 +32,7 @@ final class QueueSummary {
                 .text(JOBS, new JsonArray(pairs).toJson()).build();
     }
 
-    static QueueKernel read(SummaryNode.Tree summary) throws ProtocolException {
+    public static QueueKernel read(SummaryNode.Tree summary) throws ProtocolException {
         QueueKernel kernel = new QueueKernel();
         for (JsonValue item : array(summary, HEADER).values()) {
             kernel.add(item);

@@ -36,17 +36,17 @@ import org.jspecify.annotations.Nullable;
  * <p>Each version is added once and removed once from the front of its register, so a write takes amortized constant
  * time.
  */
-final class RegisterKernel implements Kernel<RegisterOperation, RegisterEvent>, RemovingKernel {
+public final class RegisterKernel implements Kernel<RegisterOperation, RegisterEvent>, RemovingKernel {
     private final Map<String, Register> registers;
     private final PendingOperations<Write> pending = new PendingOperations<>();
 
     /** A value and its sequence number. */
-    record Version(JsonValue value, int sequenceNumber) {}
+    public record Version(JsonValue value, int sequenceNumber) {}
 
     /**
      * A register. Its versions are sorted by sequence number, which is the same for several writes in a grouped batch.
      */
-    static final class Register {
+    public static final class Register {
         private final ArrayDeque<Version> versions = new ArrayDeque<>();
         private Version atomic;
 
@@ -54,16 +54,16 @@ final class RegisterKernel implements Kernel<RegisterOperation, RegisterEvent>, 
             this.atomic = atomic;
         }
 
-        Version atomic() {
+        public Version atomic() {
             return atomic;
         }
 
-        Version newest() {
+        public Version newest() {
             return versions.getLast();
         }
 
         /** Returns the versions, oldest first. */
-        Collection<Version> versions() {
+        public Collection<Version> versions() {
             return versions;
         }
 
@@ -85,20 +85,19 @@ final class RegisterKernel implements Kernel<RegisterOperation, RegisterEvent>, 
     }
 
     /** Creates a kernel with the registers in the order of the map. */
-    RegisterKernel(Map<String, Register> registers) {
+    public RegisterKernel(Map<String, Register> registers) {
         this.registers = new LinkedHashMap<>(registers);
     }
 
-    @Nullable
-    Register register(String key) {
+    public @Nullable Register register(String key) {
         return registers.get(key);
     }
 
-    Collection<String> keys() {
+    public Collection<String> keys() {
         return registers.keySet();
     }
 
-    int pendingCount() {
+    public int pendingCount() {
         return pending.size();
     }
 

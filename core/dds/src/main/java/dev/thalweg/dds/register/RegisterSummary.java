@@ -21,7 +21,7 @@ import java.util.Map;
  * {@code {key: {"atomic": version, "versions": [version, …]}}}, where a version is
  * {@code {"sequenceNumber":…,"value": wrapped value}}.
  */
-final class RegisterSummary {
+public final class RegisterSummary {
     private static final String HEADER = "header";
 
     private RegisterSummary() {}
@@ -43,7 +43,7 @@ final class RegisterSummary {
         return new SummaryBuilder().text(HEADER, header.build().toJson()).build();
     }
 
-    static Map<String, Register> read(SummaryNode.Tree summary) throws ProtocolException {
+    public static Map<String, Register> read(SummaryNode.Tree summary) throws ProtocolException {
         String text = summary.requireText(HEADER, "a register collection's summary");
         JsonObject header = JsonCasts.object(JsonValue.parse(text), HEADER);
         Map<String, Register> registers = new LinkedHashMap<>();

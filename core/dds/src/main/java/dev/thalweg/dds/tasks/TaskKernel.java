@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a task manager: the task queues and this client's subscriptions. Operations are not applied
  * optimistically.
  */
-final class TaskKernel implements Kernel<TaskOperation, TaskEvent> {
+public final class TaskKernel implements Kernel<TaskOperation, TaskEvent> {
     /*
      * Queues contain client ids, which change with each connection. When the leave of a lost connection is sequenced,
      * its id is removed from all queues, and the client has to volunteer again. The disconnected client does not wait
@@ -69,32 +69,32 @@ final class TaskKernel implements Kernel<TaskOperation, TaskEvent> {
      * @param since  the ordinal of the newest operation when the subscription began or last volunteered
      * @param sent   the ordinal of its last volunteer operation, or 0 if this client was already in the queue
      */
-    record Subscription(String task, int number, int since, int sent) {}
+    public record Subscription(String task, int number, int since, int sent) {}
 
-    TaskKernel(TaskQueues queues) {
+    public TaskKernel(TaskQueues queues) {
         this.queues = queues;
     }
 
-    List<String> tasks() {
+    public List<String> tasks() {
         return queues.tasks();
     }
 
-    List<String> queue(String task) {
+    public List<String> queue(String task) {
         return queues.queue(task);
     }
 
     /** Returns whether this client, under its current or last client id, is the first in a queue. */
-    boolean leads(String task) {
+    public boolean leads(String task) {
         return self.equals(queues.head(task));
     }
 
     /** Returns whether this client, under its current or last client id, is in a queue. */
-    boolean queued(String task) {
+    public boolean queued(String task) {
         return queues.has(task, self);
     }
 
     /** Returns whether this client will be in the queue after its pending operations have been sequenced. */
-    boolean willBeQueued(String task) {
+    public boolean willBeQueued(String task) {
         ArrayDeque<Pending> mine = pending.get(task);
         if (mine == null) {
             return queued(task);
@@ -107,26 +107,26 @@ final class TaskKernel implements Kernel<TaskOperation, TaskEvent> {
     }
 
     /** Returns whether a client is in any queue. */
-    boolean isInAnyQueue(String clientId) {
+    public boolean isInAnyQueue(String clientId) {
         return queues.knows(clientId);
     }
 
     /** Returns the ordinal of the newest local operation, or 0 if there is none. */
-    int lastSubmitted() {
+    public int lastSubmitted() {
         return lastSubmitted;
     }
 
     /** Returns the ordinal of the local operation that was last sequenced or rolled back, or 0 if there is none. */
-    int lastCompleted() {
+    public int lastCompleted() {
         return lastCompleted;
     }
 
-    boolean subscribed(String task) {
+    public boolean subscribed(String task) {
         return subscriptions.containsKey(task);
     }
 
     /** Returns the subscriptions, oldest first. */
-    List<Subscription> subscriptions() {
+    public List<Subscription> subscriptions() {
         return new ArrayList<>(subscriptions.values());
     }
 
@@ -136,7 +136,7 @@ final class TaskKernel implements Kernel<TaskOperation, TaskEvent> {
      * @param number its position among all of this client's requests
      * @param sent   whether the newest local operation volunteers for it
      */
-    void subscribe(String task, int number, boolean sent) {
+    public void subscribe(String task, int number, boolean sent) {
         subscriptions.put(task, new Subscription(task, number, lastSubmitted, sent ? lastSubmitted : 0));
     }
 
@@ -228,7 +228,7 @@ final class TaskKernel implements Kernel<TaskOperation, TaskEvent> {
     }
 
     /** Hides this client's queue entries after it has disconnected. */
-    List<TaskEvent> disconnected() {
+    public List<TaskEvent> disconnected() {
         return leaveQueues(true);
     }
 
@@ -236,19 +236,19 @@ final class TaskKernel implements Kernel<TaskOperation, TaskEvent> {
      * Sets the client id after a connect. Entries under a previous id, which this client may have received while
      * catching up, are hidden, even if its leave has not been sequenced.
      */
-    List<TaskEvent> connected(String clientId) {
+    public List<TaskEvent> connected(String clientId) {
         List<TaskEvent> events = clientId.equals(self) ? List.of() : leaveQueues(true);
         self = clientId;
         return events;
     }
 
     /** Removes the entries of the only client of a detached document before it is attached. */
-    List<TaskEvent> attaching() {
+    public List<TaskEvent> attaching() {
         return leaveQueues(false);
     }
 
     /** Processes a client's leave. */
-    List<TaskEvent> left(String clientId) {
+    public List<TaskEvent> left(String clientId) {
         List<TaskEvent> events = new ArrayList<>();
         for (String task : queues.of(clientId)) {
             exit(task, clientId, clientId.equals(self), events);
@@ -257,7 +257,7 @@ final class TaskKernel implements Kernel<TaskOperation, TaskEvent> {
     }
 
     /** Removes clients from the queues that are not in the quorum. Only an incorrect summary can contain them. */
-    void removeClientsOutside(Roster roster) {
+    public void removeClientsOutside(Roster roster) {
         for (String task : queues.tasks()) {
             for (String clientId : queues.queue(task)) {
                 if (!roster.has(clientId)) {

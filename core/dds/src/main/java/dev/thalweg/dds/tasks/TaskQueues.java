@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An index by client finds the queues of a client without a scan. Entries can be hidden: they are sequenced and
  * written to summaries, but not visible to readers.
  */
-final class TaskQueues {
+public final class TaskQueues {
     private final Map<String, Queue> queues = new LinkedHashMap<>();
     private final Map<String, Map<String, Queue>> byClient = new HashMap<>();
     private int created;

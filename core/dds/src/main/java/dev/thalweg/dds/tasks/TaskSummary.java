@@ -13,7 +13,7 @@ import java.util.List;
  * {@code [[task,[client,…]],…]} in the order in which the queues were created. The first client of a queue has the
  * task.
  */
-final class TaskSummary {
+public final class TaskSummary {
     private static final String HEADER = "header";
 
     private TaskSummary() {}
@@ -27,7 +27,7 @@ final class TaskSummary {
         return new SummaryBuilder().text(HEADER, header.toJson()).build();
     }
 
-    static TaskQueues read(SummaryNode.Tree summary) throws ProtocolException {
+    public static TaskQueues read(SummaryNode.Tree summary) throws ProtocolException {
         String text = summary.requireText(HEADER, "a task manager's summary");
         TaskQueues queues = new TaskQueues();
         for (JsonValue each : JsonCasts.array(JsonValue.parse(text), HEADER).values()) {

@@ -8,20 +8,18 @@ import dev.thalweg.json.ProtocolException;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of a two-phase set. */
-final class TwoPhaseSetKernel extends SetKernel<TwoPhaseSet, TwoPhaseSetOperation> implements RetainingKernel {
-    TwoPhaseSetKernel(TwoPhaseSet sequenced) {
+public final class TwoPhaseSetKernel extends SetKernel<TwoPhaseSet, TwoPhaseSetOperation> implements RetainingKernel {
+    public TwoPhaseSetKernel(TwoPhaseSet sequenced) {
         super(sequenced);
     }
 
     /** Returns an operation that adds an element, or null if it was added before. */
-    @Nullable
-    TwoPhaseSetOperation add(String element) {
+    public @Nullable TwoPhaseSetOperation add(String element) {
         return seen().added().contains(element) ? null : new TwoPhaseSetOperation.Add(element, seen().add(element));
     }
 
     /** Returns an operation that removes an element, or null if it was removed before. */
-    @Nullable
-    TwoPhaseSetOperation remove(String element) {
+    public @Nullable TwoPhaseSetOperation remove(String element) {
         return seen().removed().contains(element) ? null
                 : new TwoPhaseSetOperation.Remove(element, seen().remove(element));
     }

@@ -21,7 +21,7 @@ import org.springframework.security.core.authority.AuthorityUtils;
  * @param isApplication whether it comes from a Java client of the application, for which a listener may be waiting
  * @param point         the point in the history before the edit
  */
-record Author(Authentication authentication, @Nullable Locale locale, boolean isApplication, int point) {
+public record Author(Authentication authentication, @Nullable Locale locale, boolean isApplication, int point) {
     static Author of(Submission submission) {
         TokenClaims claims = submission.claims();
         // The service also makes the restores of pages in this process.
@@ -33,7 +33,7 @@ record Author(Authentication authentication, @Nullable Locale locale, boolean is
     }
 
     /** Returns the user's id. The name of the principal that the option {@code author} makes of it need not be stable. */
-    String id() {
+    public String id() {
         return authentication.getName();
     }
 

@@ -30,7 +30,7 @@ import org.springframework.validation.beanvalidation.SpringValidatorAdapter;
  * Turns violated constraints of Bean Validation into rejections, in the locale of the {@link Author}. Loaded only if the
  * application has that library.
  */
-final class BeanValidation {
+public final class BeanValidation {
     private static final String OF_CONTROLLERS = "mvcValidator";
 
     /** Null if the application has no provider of Bean Validation. */
@@ -39,7 +39,7 @@ final class BeanValidation {
     final boolean isUnique;
     private final MessageSource messages;
 
-    BeanValidation(ApplicationContext context) {
+    public BeanValidation(ApplicationContext context) {
         ObjectProvider<Validator> beans = context.getBeanProvider(Validator.class);
         Validator unique = beans.getIfUnique();
         isUnique = unique != null;
@@ -69,7 +69,7 @@ final class BeanValidation {
     }
 
     /** Checks the constraints on the components of the record. {@link EntityConstraints} has those of an entity. */
-    void check(Difference edit, @Nullable Locale locale) {
+    public void check(Difference edit, @Nullable Locale locale) {
         Validator validator = this.validator;
         if (validator == null) {
             return;
@@ -89,7 +89,7 @@ final class BeanValidation {
         }
     }
 
-    Optional<Rejected> rejection(Throwable failure, Difference edit, @Nullable Locale locale) {
+    public Optional<Rejected> rejection(Throwable failure, Difference edit, @Nullable Locale locale) {
         List<ConstraintViolation<?>> violations = new ArrayList<>(
                 Failures.cause(failure, ConstraintViolationException.class)
                         .map(ConstraintViolationException::getConstraintViolations).orElse(Set.of()));

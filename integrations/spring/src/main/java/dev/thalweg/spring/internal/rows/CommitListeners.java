@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Spring returns a connection only after all listeners. They therefore keep their share of the ConnectionLimits, or a slow
  * mail server could take the application's whole pool.
  */
-final class CommitListeners {
+public final class CommitListeners {
     private record Running(String prefix, Thread thread, long start) {}
 
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
@@ -37,7 +37,7 @@ final class CommitListeners {
     }
 
     /** Logs where the slowest listener is, if any is slow. */
-    void check() {
+    public void check() {
         warn(slow());
     }
 
@@ -47,7 +47,7 @@ final class CommitListeners {
     }
 
     /** Describes the links that have a slow listener now. */
-    List<String> problems() {
+    public List<String> problems() {
         return slow().map(CommitListeners::describe).distinct().toList();
     }
 

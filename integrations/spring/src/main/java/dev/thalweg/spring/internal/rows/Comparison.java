@@ -10,13 +10,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the documents that a refresh would not change, without the client and the draft of one. Blocks. Thread-safe. */
-final class Comparison {
+public final class Comparison {
     private final Replicas replicas;
     private final LinkedTree tree;
     private final LinkedTables tables;
     private final Refresher refresher;
 
-    Comparison(Replicas replicas, LinkedTree tree, LinkedTables tables, Refresher refresher) {
+    public Comparison(Replicas replicas, LinkedTree tree, LinkedTables tables, Refresher refresher) {
         this.replicas = replicas;
         this.tree = tree;
         this.tables = tables;
@@ -24,7 +24,7 @@ final class Comparison {
     }
 
     /** Does what {@link Refresher#refresh} does, for a document that has probably not changed. */
-    Refresher.Result refreshIfChanged(OpenForm form, boolean opens) {
+    public Refresher.Result refreshIfChanged(OpenForm form, boolean opens) {
         Refresher.Result result = compare(form);
         return result != null ? result : refresher.refresh(form, opens);
     }

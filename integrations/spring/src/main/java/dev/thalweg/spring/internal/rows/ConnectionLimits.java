@@ -27,7 +27,7 @@ public final class ConnectionLimits {
     private final Map<Object, Permits> pools = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** @param configured null for half of each pool */
-    ConnectionLimits(@Nullable Integer configured) {
+    public ConnectionLimits(@Nullable Integer configured) {
         this.configured = configured;
     }
 

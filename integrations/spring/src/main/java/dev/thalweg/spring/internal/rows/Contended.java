@@ -7,7 +7,7 @@ import java.util.Set;
  * What an attempt to write an edit has found changed at its flush. Later attempts lock that before they load it. So they
  * also succeed beside a busy job, or if the difference was made by the hook's own SQL.
  */
-final class Contended {
+public final class Contended {
     /** An entity or a collection, by Hibernate's name for its class or role, and the key of the entity or the owner. */
     record Target(String name, Object key) {}
 

@@ -16,9 +16,9 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
  * @param isolatesBySql whether a statement sets the isolation level, instead of JDBC
  * @param lockMillis    how long PostgreSQL waits for a lock
  */
-record Database(Product product, boolean isolatesBySql, int lockMillis) {
+public record Database(Product product, boolean isolatesBySql, int lockMillis) {
     /** MySQL counts as MariaDB. */
-    enum Product { POSTGRESQL, MARIADB, H2, OTHER }
+    public enum Product { POSTGRESQL, MARIADB, H2, OTHER }
 
     /** What a transaction does. */
     enum Use { READ, WRITE_ENTITIES, WRITE_ROWS }

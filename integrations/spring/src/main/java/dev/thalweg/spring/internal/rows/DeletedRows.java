@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.NumberUtils;
 
 /** The rows that edits have deleted in one document, as the service has stored them. It serves one write or restore. */
-final class DeletedRows {
+public final class DeletedRows {
     private final RowKeys keys;
     private final Map<String, Deletion> deletions;
     private final IntFunction<@Nullable VersionRow> history;
     private final Map<Integer, Map<String, VersionRow>> versions = new HashMap<>();
 
     /** @param history loads the form at a point, or returns null if that has been deleted */
-    DeletedRows(RowKeys keys, Map<String, Deletion> deletions, IntFunction<@Nullable VersionRow> history) {
+    public DeletedRows(RowKeys keys, Map<String, Deletion> deletions, IntFunction<@Nullable VersionRow> history) {
         this.keys = keys;
         this.deletions = deletions;
         this.history = history;
@@ -28,8 +28,7 @@ final class DeletedRows {
     }
 
     /** See {@link Deletion#type}. It is also null if an earlier release has deleted the row. */
-    @Nullable
-    String type(String id) {
+    public @Nullable String type(String id) {
         Deletion deletion = deletions.get(id);
         return deletion == null ? null : deletion.type();
     }
@@ -49,8 +48,7 @@ final class DeletedRows {
      *
      * @param restores whether the service has made the edit. The values in that of a page count for nothing
      */
-    @Nullable
-    Map<Table.Column, Object> readOnlyValues(Row returning, boolean restores) {
+    public @Nullable Map<Table.Column, Object> readOnlyValues(Row returning, boolean restores) {
         List<Table.Column> columns = returning.table.columns.stream().filter(column -> !column.insertable).toList();
         VersionRow last = columns.isEmpty() ? null : lastState(returning.id);
         if (last == null && !restores) {
@@ -73,13 +71,13 @@ final class DeletedRows {
     }
 
     /** Returns whether a value is one that a required read-only component of a new row may have. */
-    static boolean isBlank(@Nullable Object value) {
+    public static boolean isBlank(@Nullable Object value) {
         return value == null || value.equals("") || value.equals(false) || value.equals(List.of())
                 || (value instanceof Number number && number.doubleValue() == 0);
     }
 
     /** Gives such a value to the required read-only components of a row that have none, as far as their types have one. */
-    static void fillReadOnly(Row row) {
+    public static void fillReadOnly(Row row) {
         for (Table.Column column : row.table.columns) {
             boolean isRequired = column.name.contains(".") ? row.table.lacking(row) == column
                     : column.component != null && !column.component.optional();

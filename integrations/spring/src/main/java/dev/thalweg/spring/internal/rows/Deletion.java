@@ -13,7 +13,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * @param exact whether that point has all read-only values of the row. A new row has blank ones until its refresh
  * @param type  the name of its entity if the list permits several; otherwise null
  */
-record Deletion(int point, boolean exact, @Nullable String type) {
+public record Deletion(int point, boolean exact, @Nullable String type) {
     private static final String OF_DOCUMENT = " from thalweg_row_keys where tenant_id = ? and document_id = ?";
     private static final String EXACT = "exact";
 
@@ -23,7 +23,7 @@ record Deletion(int point, boolean exact, @Nullable String type) {
     }
 
     /** Returns those of a document by the identifiers of their rows. */
-    static Map<String, Deletion> load(JdbcClient sql, DocumentKey document) {
+    public static Map<String, Deletion> load(JdbcClient sql, DocumentKey document) {
         Map<String, Deletion> found = new HashMap<>();
         sql.sql("select row_id, row_key" + OF_DOCUMENT).params(document.tenantId(), idFor(document)).query(row -> {
             String[] words = row.getString(2).split(" ", -1);
@@ -33,7 +33,7 @@ record Deletion(int point, boolean exact, @Nullable String type) {
         return found;
     }
 
-    void store(JdbcClient sql, DocumentKey document, String rowId) {
+    public void store(JdbcClient sql, DocumentKey document, String rowId) {
         forget(sql, document, rowId);
         sql.sql("insert into thalweg_row_keys (tenant_id, document_id, row_id, row_key) values (?, ?, ?, ?)")
                 .params(document.tenantId(), idFor(document), rowId,
@@ -41,12 +41,12 @@ record Deletion(int point, boolean exact, @Nullable String type) {
                 .update();
     }
 
-    static void forget(JdbcClient sql, DocumentKey document, String rowId) {
+    public static void forget(JdbcClient sql, DocumentKey document, String rowId) {
         sql.sql("delete" + OF_DOCUMENT + " and row_id = ?").params(document.tenantId(), idFor(document), rowId)
                 .update();
     }
 
-    static void forgetAll(JdbcClient sql, DocumentKey document) {
+    public static void forgetAll(JdbcClient sql, DocumentKey document) {
         sql.sql("delete" + OF_DOCUMENT).params(document.tenantId(), idFor(document)).update();
     }
 }

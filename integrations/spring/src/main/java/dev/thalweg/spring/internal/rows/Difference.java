@@ -13,22 +13,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What an edit has changed in the rows of a document. Rows are listed parents first. */
-final class Difference {
+public final class Difference {
     /** One value of a row. */
-    record Cell(Row row, Table.Column column) {
-        @Nullable
-        Object value() {
+    public record Cell(Row row, Table.Column column) {
+        public @Nullable Object value() {
             return row.get(column);
         }
 
-        String field() {
+        public String field() {
             return row.field(column.field);
         }
     }
 
     /** One list of a row. */
-    record RowList(Row owner, Table table) {
-        List<Row> rows() {
+    public record RowList(Row owner, Table table) {
+        public List<Row> rows() {
             return owner.list(table);
         }
 
@@ -45,14 +44,14 @@ final class Difference {
     }
 
     final List<Cell> changed = new ArrayList<>();
-    final List<Row> added = new ArrayList<>();
+    public final List<Row> added = new ArrayList<>();
     /** The rows that have another parent. */
     final List<Row> moved = new ArrayList<>();
     final List<RowList> reordered = new ArrayList<>();
     /** Unlike the others, these are from the state before the edit. */
     final List<Row> removed = new ArrayList<>();
     /** All rows of the document after the edit, by identifier. */
-    final Map<String, Row> after;
+    public final Map<String, Row> after;
     /** Whether the edit restores an earlier version. */
     final boolean restores;
     /* Whether an earlier release has made that restore, which has shown no preview, and knows no marks. */
@@ -60,7 +59,7 @@ final class Difference {
     private final Map<String, Row> before;
 
     /** @throws Rejected if the options of the link do not permit the edit */
-    Difference(Row oldRoot, Row newRoot, Client author) {
+    public Difference(Row oldRoot, Row newRoot, Client author) {
         restores = RestoreClient.is(author);
         unchecked = RestoreClient.isUnchecked(author);
         before = oldRoot.byId();
@@ -128,22 +127,22 @@ final class Difference {
         return Objects.requireNonNull(before.get(row.id));
     }
 
-    boolean changesLists() {
+    public boolean changesLists() {
         return !(added.isEmpty() && moved.isEmpty() && reordered.isEmpty() && removed.isEmpty());
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return changed.isEmpty() && !changesLists();
     }
 
     /** Returns the values that the author has entered, including those of new rows. */
-    List<Cell> entered() {
+    public List<Cell> entered() {
         return Stream.concat(changed.stream(), added.stream().flatMap(row -> row.table.columns.stream()
                 .filter(column -> column.insertable).map(column -> new Cell(row, column)))).toList();
     }
 
     /** Returns the field or row at which a failure of the whole edit is shown; empty for the form. */
-    String field() {
+    public String field() {
         if (!changesLists()) {
             return changed.size() == 1 ? changed.getFirst().field() : "";
         }

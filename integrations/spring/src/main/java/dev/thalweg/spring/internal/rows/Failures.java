@@ -19,7 +19,7 @@ import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.util.StringUtils;
 
 /** Interprets the exceptions of a transaction. */
-final class Failures {
+public final class Failures {
     /* Connections, rollbacks, resources, shutdowns and cancelled statements, locks, and a standby during a failover. */
     private static final List<String> TRANSIENT_STATES = List.of("08", "40", "53", "57", "70100", "55P03", "HYT",
             "25006");
@@ -32,12 +32,12 @@ final class Failures {
 
     private Failures() {}
 
-    static <T> Optional<T> cause(Throwable failure, Class<T> type) {
+    public static <T> Optional<T> cause(Throwable failure, Class<T> type) {
         return Throwables.causes(failure).stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** Returns whether the same transaction may succeed later. */
-    static boolean isTransient(Throwable failure) {
+    public static boolean isTransient(Throwable failure) {
         return Throwables.causes(failure).stream().anyMatch(cause -> switch (cause) {
             // MariaDB's driver calls every unknown state transient, also that of a trigger.
             case SQLException sql when sql.getSQLState() != null ->
@@ -77,14 +77,14 @@ final class Failures {
     }
 
     /** Returns the rejection for a refusal by Spring Security, whose own message is not meant for users. */
-    static Optional<Rejected> ofAccess(Throwable failure) {
+    public static Optional<Rejected> ofAccess(Throwable failure) {
         return cause(failure, AccessDeniedException.class)
                 .map(denied -> new Rejected(null, Rejected.DENIED,
                         Reason.of("You are not permitted to make this change", "linkForbidden")));
     }
 
     /** Returns the rejection for a violated constraint of the database. Its own message can contain SQL and other rows. */
-    static Optional<Rejected> ofConstraint(Throwable failure, Difference edit) {
+    public static Optional<Rejected> ofConstraint(Throwable failure, Difference edit) {
         return cause(failure, SQLException.class).filter(sql -> String.valueOf(sql.getSQLState()).matches("2[23].*"))
                 .map(sql -> new Rejected(namedField(sql, edit), Rejected.INVALID, reason(sql, edit)));
     }

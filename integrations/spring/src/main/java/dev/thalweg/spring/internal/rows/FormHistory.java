@@ -14,15 +14,14 @@ import org.springframework.dao.ConcurrencyFailureException;
  *
  * @param part the name of the part with the record
  */
-record FormHistory(PastReplicas past, String part, Table table) {
+public record FormHistory(PastReplicas past, String part, Table table) {
     /**
      * Returns the form at a point, or null if the history no longer has that. Blocks.
      *
      * @param reached a point that the document has reached, although the service may not have stored it yet
      * @throws ConcurrencyFailureException if a later attempt may succeed
      */
-    @Nullable
-    VersionRow at(DocumentKey document, int point, int reached, VersionRow.Widened widened) {
+    public @Nullable VersionRow at(DocumentKey document, int point, int reached, VersionRow.Widened widened) {
         Container state;
         try {
             state = past.at(document, point).container();

@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The edit that an application's {@code around} hook gets. Unless it has succeeded exactly once, the write fails. */
-final class HookedEdit implements Runnable {
+public final class HookedEdit implements Runnable {
     private final Thread thread = Thread.currentThread();
     private final Runnable edit;
     private boolean available = true;
@@ -15,7 +15,7 @@ final class HookedEdit implements Runnable {
     }
 
     /** Calls a hook, and throws the failure of the edit even if the hook has caught it. */
-    static void passTo(Consumer<Runnable> hook, Runnable edit) {
+    public static void passTo(Consumer<Runnable> hook, Runnable edit) {
         HookedEdit hooked = new HookedEdit(edit);
         try {
             hook.accept(hooked);

@@ -238,11 +238,11 @@ public final class HtmlText implements TextFormat {
         return changed == null ? null : TEXT_BLOCK.matcher(changed).replaceAll("$0<span " + PRESERVE_SPACE + "\">");
     }
 
-    static boolean hidesMarkup(String value, String export) {
+    public static boolean hidesMarkup(String value, String export) {
         return EditHistory.hidesMarkup(value, export);
     }
 
-    static boolean gainsContent(String export, String newExport) {
+    public static boolean gainsContent(String export, String newExport) {
         return EditHistory.gainsContent(export, newExport);
     }
 

@@ -11,11 +11,11 @@ import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** Callbacks of the current transaction that are closer to the database's commit than those of Spring. */
-final class JpaCommits {
+public final class JpaCommits {
     private JpaCommits() {}
 
     /** Runs an action after Spring's listeners before the commit, and after the last flush. Its exception rolls back. */
-    static void beforeCommit(PlatformTransactionManager manager, Runnable action) {
+    public static void beforeCommit(PlatformTransactionManager manager, Runnable action) {
         beforeCommit(entities(manager), action);
     }
 
@@ -24,7 +24,7 @@ final class JpaCommits {
     }
 
     /** Tells an action whether the transaction is committed, before Hibernate's listeners, which precede Spring's. */
-    static void afterCompletion(PlatformTransactionManager manager, Consumer<Boolean> action) {
+    public static void afterCompletion(PlatformTransactionManager manager, Consumer<Boolean> action) {
         register(entities(manager), () -> {}, action);
     }
 

@@ -34,7 +34,7 @@ import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** The rows of JPA entities. It reads columns, which no cache has, and writes entities, so that their listeners run. */
-final class JpaStore implements RowStore {
+public final class JpaStore implements RowStore {
     private record Lock(Table table, String key, EntityLocks.Kind kind) {}
 
     /* Hibernate deletes all its elements, and inserts them again. */
@@ -51,7 +51,7 @@ final class JpaStore implements RowStore {
     private final Map<Table, RowClasses> classes = new HashMap<>();
     private final Map<Table, List<String>> unlinked = new HashMap<>();
 
-    JpaStore(LinkDefinition link, Table table, Class<?> entity, PlatformTransactionManager manager,
+    public JpaStore(LinkDefinition link, Table table, Class<?> entity, PlatformTransactionManager manager,
             @Nullable BeanValidation validation) {
         this.link = link;
         link.hooks.forEach(hook -> Table.require(hook.entity().isAssignableFrom(entity), "around",
@@ -82,7 +82,7 @@ final class JpaStore implements RowStore {
     }
 
     /** Returns the transaction manager of an entity's persistence unit. */
-    static PlatformTransactionManager managerOf(ApplicationContext context, Class<?> entity) {
+    public static PlatformTransactionManager managerOf(ApplicationContext context, Class<?> entity) {
         return context.getBeanProvider(PlatformTransactionManager.class).orderedStream()
                 .filter(each -> each instanceof JpaTransactionManager jpa
                         && Objects.requireNonNull(jpa.getEntityManagerFactory()).getMetamodel().getEntities().stream()
@@ -91,7 +91,7 @@ final class JpaStore implements RowStore {
                         entity.getName() + " is no entity of a JpaTransactionManager bean"));
     }
 
-    static @Nullable DataSource dataSource(PlatformTransactionManager manager) {
+    public static @Nullable DataSource dataSource(PlatformTransactionManager manager) {
         return manager instanceof JpaTransactionManager jpa ? jpa.getDataSource() : null;
     }
 

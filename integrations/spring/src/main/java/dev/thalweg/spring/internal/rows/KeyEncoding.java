@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Writes any key with characters that the id of a document may have. Each key has exactly one encoding. */
-final class KeyEncoding {
+public final class KeyEncoding {
     /* Ids cannot have the percent sign, and URLs need not escape this character. */
     private static final char ESCAPE = '~';
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -14,7 +14,7 @@ final class KeyEncoding {
     private KeyEncoding() {}
 
     /** @throws IllegalArgumentException if the key has an unpaired surrogate, which UTF-8 would replace */
-    static String encode(String key) {
+    public static String encode(String key) {
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(key)) {
             throw new IllegalArgumentException("the key '" + key + "' has an unpaired surrogate");
         }
@@ -30,7 +30,7 @@ final class KeyEncoding {
     }
 
     /** Returns null unless {@link #encode} has this result for some key. */
-    static @Nullable String decode(String encoded) {
+    public static @Nullable String decode(String encoded) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         int index = 0;
         while (index < encoded.length()) {

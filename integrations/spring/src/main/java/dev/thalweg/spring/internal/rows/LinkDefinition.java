@@ -31,14 +31,14 @@ public final class LinkDefinition {
 
     /** The check of a writable reference. */
     public record Reference<E>(Class<E> entity, BiPredicate<? super E, Rows.Write<?>> check) {
-        boolean permits(Object target, Rows.Write<?> write) {
+        public boolean permits(Object target, Rows.Write<?> write) {
             return check.test(entity.cast(target), write);
         }
     }
 
     /** The application's code around each write. */
     public record Hook<E>(Class<E> entity, RowLink.Around<E> around) {
-        void write(Object root, Runnable edit, Rows.Write<?> write) {
+        public void write(Object root, Runnable edit, Rows.Write<?> write) {
             HookedEdit.passTo(checked -> around.write(entity.cast(root), checked, write), edit);
         }
     }
@@ -78,8 +78,8 @@ public final class LinkDefinition {
     public boolean encodesKeys;
     public @Nullable String tenantAttribute;
     public @Nullable BiConsumer<String, Runnable> tenantScope;
-    final Class<?> record;
-    final Source source;
+    public final Class<?> record;
+    public final Source source;
     private volatile @Nullable Running running;
 
     /** Creates a definition without options. */

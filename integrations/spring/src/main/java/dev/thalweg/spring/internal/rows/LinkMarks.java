@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * The part in which refreshes record which texts are linked, and which fields are not. So each version of a document tells
  * which of its values were those of the table.
  */
-final class LinkMarks {
-    static final String PART = LinkedParts.MARKS;
-    static final String HTML = "html";
+public final class LinkMarks {
+    public static final String PART = LinkedParts.MARKS;
+    public static final String HTML = "html";
 
     private static final String UNLINKED = "unlinked";
     private static final String PLAIN = "text";
@@ -53,36 +53,36 @@ final class LinkMarks {
     }
 
     /** Returns whether a state has marks. Those of earlier releases have none. */
-    static boolean exist(Container state) {
+    public static boolean exist(Container state) {
         return state.initialObjects().get(PART) instanceof SharedMap;
     }
 
     /** Returns whether a refresh has marked a text as linked, and no release has used it as an ordinary one since. */
-    static boolean wasLinked(Container state, String text) {
+    public static boolean wasLinked(Container state, String text) {
         return read(state).containsKey(text);
     }
 
     /** Returns the {@linkplain #nameOf name of the format} in which a text is linked in a state, or null if it is not. */
-    static @Nullable String format(Container state, String text) {
+    public static @Nullable String format(Container state, String text) {
         String mark = read(state).get(text);
         return UNLINKED.equals(mark) ? null : mark;
     }
 
-    static boolean isPlainText(Container state, String text) {
+    public static boolean isPlainText(Container state, String text) {
         return PLAIN.equals(format(state, text));
     }
 
     /** Returns whether the latest refresh before a state has found markup in a column that its text lacks. */
-    static boolean hadHiddenMarkup(Container state, String text) {
+    public static boolean hadHiddenMarkup(Container state, String text) {
         return WITH_MARKUP.equals(stored(state).get(text));
     }
 
-    static String nameOf(TextFormat format) {
+    public static String nameOf(TextFormat format) {
         return format instanceof HtmlText ? HTML : PLAIN;
     }
 
     /** Returns the paths of the fields that a state has only kept for another release, without the indexes of rows. */
-    static List<String> unlinkedFields(Container state) {
+    public static List<String> unlinkedFields(Container state) {
         return read(state).keySet().stream().filter(LinkMarks::isField).map(key -> key.substring(1)).toList();
     }
 
@@ -106,7 +106,7 @@ final class LinkMarks {
     }
 
     /** Returns whether a document needs no {@link #update}. One without texts needs the part only for unlinked fields. */
-    boolean isCurrent(Container container, boolean alone) {
+    public boolean isCurrent(Container container, boolean alone) {
         return read(container).equals(wanted(container, alone)) && (exist(container)
                 || container.initialObjects().values().stream().noneMatch(SharedString.class::isInstance));
     }
@@ -117,7 +117,7 @@ final class LinkMarks {
      * @param alone      whether no other release runs
      * @param withMarkup the texts whose columns have hidden markup
      */
-    void update(Container container, boolean alone, Set<String> withMarkup) {
+    public void update(Container container, boolean alone, Set<String> withMarkup) {
         if (!container.canEdit(PART)) {
             // The service has not let the refresh add the part, as when the quota is used up.
             return;

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the edits of one restore in the form of a link, and tells which texts stay. One thread at a time uses it. */
-final class LinkRestore implements LinkedParts {
+public final class LinkRestore implements LinkedParts {
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
 
     /** What the latest edit has done with the form. */
@@ -36,7 +36,7 @@ final class LinkRestore implements LinkedParts {
     private @Nullable RefreshesSince refreshes;
     private @Nullable Plan plan;
 
-    LinkRestore(LinkedTree tree, LinkedTables tables, OpenForm form) {
+    public LinkRestore(LinkedTree tree, LinkedTables tables, OpenForm form) {
         this.tree = tree;
         this.tables = tables;
         this.form = form;

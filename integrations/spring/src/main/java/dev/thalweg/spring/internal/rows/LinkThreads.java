@@ -11,24 +11,24 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The threads of all links. Those that work in the background are few, so that edits get their turn at the connections. */
-final class LinkThreads {
+public final class LinkThreads {
     private final ThreadFactory factory = Thread.ofPlatform().name("thalweg-rows-", 1).daemon()
             .inheritInheritableThreadLocals(false).factory();
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
     final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(this::thread);
-    final ExecutorService calls = Executors.newCachedThreadPool(this::thread);
-    final ExecutorService polls = pool(2);
-    final ExecutorService refreshes = pool(3);
+    public final ExecutorService calls = Executors.newCachedThreadPool(this::thread);
+    public final ExecutorService polls = pool(2);
+    public final ExecutorService refreshes = pool(3);
     /** For the refreshes that the application asks for. A job's thousands must not delay those of open forms. */
     final ExecutorService requests = pool(1);
     /** Limits how many of the {@link #calls} are in a transaction. */
-    final ConnectionLimits connections;
+    public final ConnectionLimits connections;
     /** Watches the {@link #calls} that have committed, and still have their connection. */
-    final CommitListeners listeners = new CommitListeners();
+    public final CommitListeners listeners = new CommitListeners();
 
     /** @param maxConnections of each pool; null for half of it */
-    LinkThreads(@Nullable Integer maxConnections) {
+    public LinkThreads(@Nullable Integer maxConnections) {
         connections = new ConnectionLimits(maxConnections);
     }
 
@@ -44,7 +44,7 @@ final class LinkThreads {
     }
 
     /** Drops the waiting work, and interrupts none that has begun. */
-    void close() {
+    public void close() {
         calls.shutdown();
         timer.shutdown();
         for (ExecutorService pool : List.of(polls, refreshes, requests)) {

@@ -23,15 +23,15 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.ClassUtils;
 
 /** The side of a link that is in the application's database. Thread-safe. */
-final class LinkedTables {
-    static final String UNAVAILABLE = "The database is busy or cannot be reached";
-    static final boolean HAS_JPA = isPresent("org.springframework.orm.jpa.JpaTransactionManager")
+public final class LinkedTables {
+    public static final String UNAVAILABLE = "The database is busy or cannot be reached";
+    public static final boolean HAS_JPA = isPresent("org.springframework.orm.jpa.JpaTransactionManager")
             && isPresent("org.hibernate.Hibernate");
 
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
 
-    final Table root;
-    final RowStore store;
+    public final Table root;
+    public final RowStore store;
     private final LinkDefinition link;
     private final PastReplicas past;
     private final Transactions transactions;
@@ -41,7 +41,7 @@ final class LinkedTables {
      * @param millis the time limit of each call
      * @throws IllegalArgumentException if the link does not fit the application
      */
-    LinkedTables(LinkDefinition link, ApplicationContext context, LinkThreads threads, long millis) {
+    public LinkedTables(LinkDefinition link, ApplicationContext context, LinkThreads threads, long millis) {
         this.link = link;
         past = new PastReplicas(context.getBean(EmbeddedService.class).server().replicas());
         root = Table.of(link);
@@ -75,7 +75,7 @@ final class LinkedTables {
         return ClassUtils.isPresent(name, LinkedTables.class.getClassLoader());
     }
 
-    TimeLimit limit() {
+    public TimeLimit limit() {
         return transactions.limit;
     }
 
@@ -102,7 +102,7 @@ final class LinkedTables {
     }
 
     /** Returns whether the id of a document ends with a key in its one valid spelling. */
-    boolean hasKey(DocumentKey document) {
+    public boolean hasKey(DocumentKey document) {
         String key = link.key(document.documentId());
         return key != null && RowStore.parse(store.keyType(), key) != null;
     }
@@ -119,7 +119,7 @@ final class LinkedTables {
     }
 
     /** Returns the rows of those documents of one tenant whose roots exist. */
-    Map<DocumentKey, Row> load(List<DocumentKey> documents) {
+    public Map<DocumentKey, Row> load(List<DocumentKey> documents) {
         String tenantId = documents.getFirst().tenantId();
         return transactions.read(tenantId, () -> {
             Map<String, Row> roots = store.load(tenantId, documents.stream().map(this::key).toList());
@@ -147,7 +147,7 @@ final class LinkedTables {
      *
      * @param reached the latest point of the document
      */
-    DeletedRows deletedRows(DocumentKey document, int reached, VersionRow.Widened widened) {
+    public DeletedRows deletedRows(DocumentKey document, int reached, VersionRow.Widened widened) {
         return !hasLists() ? deletedRows(document, new RowKeys(document), false, reached, widened)
                 : transactions.read(document.tenantId(),
                         () -> deletedRows(document, keys(document), true, reached, widened));
@@ -163,7 +163,7 @@ final class LinkedTables {
         return Objects.requireNonNull(keys(List.of(document)).get(document));
     }
 
-    void deleteKeys(DocumentKey document) {
+    public void deleteKeys(DocumentKey document) {
         if (hasLists()) {
             int unused = transactions.read(document.tenantId(), () -> RowKeys.delete(transactions.sql, document));
         }

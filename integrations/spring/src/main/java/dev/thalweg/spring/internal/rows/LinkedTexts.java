@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a link's documents that are columns of the root. In the rows of a document, these have their exports. */
-final class LinkedTexts {
+public final class LinkedTexts {
     /* It grants nothing, and tells pages why a text is read-only. */
     private static final String TOO_LARGE = "part:too-large:";
 
     /** These texts with their formats, and the tree. */
-    final LinkedScope scope;
+    public final LinkedScope scope;
     private final Table table;
     private final Set<String> names;
     private final List<String> parts;
 
-    LinkedTexts(LinkDefinition link, Table table) {
+    public LinkedTexts(LinkDefinition link, Table table) {
         this.table = table;
         scope = LinkedScope.of(link);
         names = Set.copyOf(link.texts.keySet());
@@ -43,24 +43,23 @@ final class LinkedTexts {
         }
     }
 
-    boolean isLinked(String part) {
+    public boolean isLinked(String part) {
         return names.contains(part);
     }
 
     /** Returns whether the document's type has a part, linked or not. */
-    boolean isDeclared(String part) {
+    public boolean isDeclared(String part) {
         return parts.contains(part);
     }
 
     /** Returns the names of the texts that some changes concern. */
-    Set<String> edited(List<Change> changes) {
+    public Set<String> edited(List<Change> changes) {
         return changes.stream().filter(change -> change.kind() != Change.Kind.INTERVAL).map(Change::part)
                 .filter(names::contains).collect(Collectors.toSet());
     }
 
     /** Returns a text that some changes concern and this release does not declare, or null. Another one may link it. */
-    @Nullable
-    String editedUnknown(List<Change> changes) {
+    public @Nullable String editedUnknown(List<Change> changes) {
         return changes.stream().filter(change -> change.position() >= 0 && change.path().isEmpty()).map(Change::part)
                 .filter(part -> !part.isEmpty() && !parts.contains(part)).findFirst().orElse(null);
     }
@@ -70,7 +69,7 @@ final class LinkedTexts {
      *
      * @param earlier has those that were not edited; null to export all
      */
-    void read(Container container, Row rows, @Nullable Row earlier, Set<String> edited) {
+    public void read(Container container, Row rows, @Nullable Row earlier, Set<String> edited) {
         table.texts.forEach((text, column) -> {
             if (earlier != null && !edited.contains(text.name())) {
                 rows.set(column, earlier.get(column));
@@ -87,10 +86,10 @@ final class LinkedTexts {
      * @param uneditable those that an edit would damage
      * @param withMarkup the others whose columns have markup that they lack
      */
-    record Updated(Set<String> uneditable, Set<String> withMarkup) {}
+    public record Updated(Set<String> uneditable, Set<String> withMarkup) {}
 
     /** Makes a document show the texts of stored rows, and replaces them there by their exports. */
-    Updated update(Container container, Row stored, TextColumns known) {
+    public Updated update(Container container, Row stored, TextColumns known) {
         Row values = new Row(table);
         table.texts.forEach((text, column) -> {
             values.set(column, stored.text(text));
@@ -108,7 +107,7 @@ final class LinkedTexts {
     }
 
     /** Returns the scopes of a token without the right to change some texts. Their editors are then read-only. */
-    List<String> without(Set<String> texts, List<String> scopes, TextColumns known) {
+    public List<String> without(Set<String> texts, List<String> scopes, TextColumns known) {
         return Stream.concat(without(texts, scopes).stream(),
                 texts.stream().filter(known::isOversized).sorted().map(name -> TOO_LARGE + name)).toList();
     }

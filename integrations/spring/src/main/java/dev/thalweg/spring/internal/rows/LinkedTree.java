@@ -20,12 +20,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a link's documents that has the record. */
-final class LinkedTree {
+public final class LinkedTree {
     /** The whole document, so that the link creates all its parts. */
-    final DocumentType<Container> documents;
-    final String part;
-    final LinkedTexts texts;
-    final LinkMarks marks;
+    public final DocumentType<Container> documents;
+    public final String part;
+    public final LinkedTexts texts;
+    public final LinkMarks marks;
     private final TreeType<Object> type;
     private final TreeSchema schema;
     private final Table table;
@@ -48,7 +48,7 @@ final class LinkedTree {
         documents = DocumentType.of(LinkMarks.schemaOf(link.type).forAnyDocument());
     }
 
-    TypedTree<Object> in(Container container) {
+    public TypedTree<Object> in(Container container) {
         return TypedTree.over(container.object(part, SharedTree.TYPE), type);
     }
 
@@ -57,8 +57,7 @@ final class LinkedTree {
      *
      * @see LinkedTexts#read
      */
-    @Nullable
-    Row read(Container container, @Nullable Row earlier, Set<String> editedTexts) {
+    public @Nullable Row read(Container container, @Nullable Row earlier, Set<String> editedTexts) {
         try {
             Row rows = table.read(in(container).root().value());
             texts.read(container, rows, earlier, editedTexts);
@@ -81,11 +80,11 @@ final class LinkedTree {
     }
 
     /** Returns the record that a document needs for stored rows, or throws if they are unreadable. */
-    Object record(Row stored) {
+    public Object record(Row stored) {
         return table.record(stored, row -> row.isRoot() ? row.key() : row.id);
     }
 
-    void initialize(Container container, Object record) {
+    public void initialize(Container container, Object record) {
         in(container).initialize(record);
     }
 
@@ -112,7 +111,7 @@ final class LinkedTree {
     }
 
     /** Returns whether a document has all parts of the type, and a tree that needs neither a rebuild nor an upgrade. */
-    boolean isComplete(Container container) {
+    public boolean isComplete(Container container) {
         Map<String, SharedObject<?, ?>> present = container.initialObjects();
         if (!parts.stream().allMatch(each -> present.containsKey(each.key())
                 && present.get(each.key()).type().equals(each.type()))) {
@@ -124,7 +123,7 @@ final class LinkedTree {
     }
 
     /** Returns why the tree of a document must be rebuilt, for the log. It is empty if an upgrade is enough. */
-    List<String> changes(Container container) {
+    public List<String> changes(Container container) {
         List<String> conflicts = conflicts(container);
         if (!conflicts.isEmpty()) {
             return conflicts;
@@ -143,7 +142,7 @@ final class LinkedTree {
      *
      * @return the {@link #changes} for which it has rebuilt the tree
      */
-    List<String> update(Container container, Row stored) {
+    public List<String> update(Container container, Row stored) {
         TypedTree<Object> tree = in(container);
         List<String> changes = changes(container);
         if (changes.isEmpty()) {

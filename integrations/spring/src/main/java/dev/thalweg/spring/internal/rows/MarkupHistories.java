@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Stores the edits that have removed markup from the columns of one link, so that an undo or a restore brings it back after
  * the document was unloaded, and their {@link MarkupRemovals}. docs/specifications/linked-documents.md has the format. Its methods block. Thread-safe.
  */
-final class MarkupHistories {
+public final class MarkupHistories {
     /** @param key the hash of the export and the value that the edits have led to */
     record History(String key, SortedMap<Integer, JsonValue> edits) {}
 
@@ -39,7 +39,7 @@ final class MarkupHistories {
     }
 
     /** How the histories of one loaded document differ from the stored ones. */
-    static final class State {
+    public static final class State {
         /* The stored histories that no edit has asked for yet. Null before they are read. */
         private @Nullable Map<String, History> unused;
         private boolean stored;
@@ -74,7 +74,7 @@ final class MarkupHistories {
         }
 
         /** Returns whether the caller must save the histories, because they have changed at least some time ago. */
-        synchronized boolean beginSave(Duration delay) {
+        public synchronized boolean beginSave(Duration delay) {
             boolean due = unsavedSince != null && System.nanoTime() - unsavedSince >= delay.toNanos();
             unsavedSince = due ? null : unsavedSince;
             return due;
@@ -103,7 +103,7 @@ final class MarkupHistories {
     }
 
     /** Well below the time for which a document stays loaded without clients. */
-    static final Duration DELAY = Duration.ofSeconds(5);
+    public static final Duration DELAY = Duration.ofSeconds(5);
 
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     private static final DocumentType<SharedMap> TYPE = DocumentType.of(parts -> parts.object("files", SharedMap.TYPE));
@@ -112,7 +112,7 @@ final class MarkupHistories {
     private final LinkedTables tables;
     private final Refresher refresher;
 
-    MarkupHistories(LinkedTables tables, Refresher refresher) {
+    public MarkupHistories(LinkedTables tables, Refresher refresher) {
         this.tables = tables;
         this.refresher = refresher;
     }
@@ -122,7 +122,7 @@ final class MarkupHistories {
     }
 
     /** Reads the stored histories of a document, unless that has been done. */
-    void read(OpenForm form) {
+    public void read(OpenForm form) {
         State state = form.texts().histories;
         DocumentKey document = form.document();
         if (state.isRead() || texts().isEmpty()) {
@@ -165,7 +165,7 @@ final class MarkupHistories {
     }
 
     /** @param isLoaded whether the form is still that of its document, which an erasure unloads first */
-    void save(OpenForm form, BooleanSupplier isLoaded) {
+    public void save(OpenForm form, BooleanSupplier isLoaded) {
         synchronized (form.texts().histories.saving) {
             saveInTurn(form, isLoaded);
         }

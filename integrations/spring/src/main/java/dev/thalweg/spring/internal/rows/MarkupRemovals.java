@@ -17,13 +17,13 @@ import java.util.stream.Stream;
  * The edits that have removed hidden markup from one column, the oldest first. The history of the column has the latest
  * of them. The others are <i>forgotten</i>: their content could only return without its markup.
  */
-record MarkupRemovals(List<Batch> edits) {
+public record MarkupRemovals(List<Batch> edits) {
     static final MarkupRemovals NONE = new MarkupRemovals(List.of());
 
     private static final int MAX_FORGOTTEN = 100;
 
     /** The sequence numbers of an edit. */
-    record Batch(int first, int last) {}
+    public record Batch(int first, int last) {}
 
     static MarkupRemovals read(JsonArray numbers) {
         List<Batch> edits = new ArrayList<>();
@@ -51,7 +51,7 @@ record MarkupRemovals(List<Batch> edits) {
         return new MarkupRemovals(edits.subList(0, Math.max(0, edits.size() - remembered)));
     }
 
-    boolean hasAfter(int point) {
+    public boolean hasAfter(int point) {
         return !edits.isEmpty() && edits.getLast().last > point;
     }
 

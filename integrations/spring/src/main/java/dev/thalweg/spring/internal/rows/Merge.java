@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * This is a three-way merge of the document before the edit, the document after it, and the stored rows. What the rows
  * already have is skipped, because a client repeats an edit that was written but not stored in the document.
  */
-final class Merge {
+public final class Merge {
     /** A row with the parent that it has left. */
-    record Move(Row row, Row from) {}
+    public record Move(Row row, Row from) {}
 
     /**
      * A row that is inserted with the identifier of one that an edit has deleted, as by an undo.
@@ -30,26 +30,26 @@ final class Merge {
      * @param type     see {@link Deletion#type}
      * @param readOnly the read-only columns that have the values which the service has stored; null if these are unknown
      */
-    record Return(@Nullable String type, @Nullable Set<Table.Column> readOnly) {}
+    public record Return(@Nullable String type, @Nullable Set<Table.Column> readOnly) {}
 
     /** The stored rows with the edit. All lists refer to these. */
-    final Row root;
+    public final Row root;
     /** The record of the stored rows without the edit, with keys as identifiers. */
-    final Object original;
-    final List<Difference.Cell> updates = new ArrayList<>();
+    public final Object original;
+    public final List<Difference.Cell> updates = new ArrayList<>();
     /** The changed sets of existing rows, which are not among the updates. */
-    final Map<Difference.Cell, ValueSets.Change> sets = new LinkedHashMap<>();
-    final List<Row> inserts = new ArrayList<>();
+    public final Map<Difference.Cell, ValueSets.Change> sets = new LinkedHashMap<>();
+    public final List<Row> inserts = new ArrayList<>();
     /** Those of the inserts that have been deleted before. */
-    final Map<Row, Return> returning = new HashMap<>();
-    final List<Move> moves = new ArrayList<>();
-    final List<Row> deletes = new ArrayList<>();
+    public final Map<Row, Return> returning = new HashMap<>();
+    public final List<Move> moves = new ArrayList<>();
+    public final List<Row> deletes = new ArrayList<>();
     /** The {@link Deletion#type} of those that have one. The store adds them in the write. */
-    final Map<Row, String> deletedTypes = new HashMap<>();
+    public final Map<Row, String> deletedTypes = new HashMap<>();
     /** The lists with a stored order in which rows have other positions. */
-    final Set<Difference.RowList> orders = new LinkedHashSet<>();
+    public final Set<Difference.RowList> orders = new LinkedHashSet<>();
     /** The values that the store has written for other code than the edit, such as a hook. It adds them in the write. */
-    final Set<Difference.Cell> sideEffects = new HashSet<>();
+    public final Set<Difference.Cell> sideEffects = new HashSet<>();
     final Author author;
     private final Difference edit;
     private final RowKeys keys;
@@ -62,7 +62,8 @@ final class Merge {
      * @param root the stored rows, which are changed
      * @throws Rejected if other code has changed what the edit changes
      */
-    Merge(Difference edit, Author author, Row root, RowKeys keys, DeletedRows deleted, NormalizedValues normalized,
+    public Merge(Difference edit, Author author, Row root, RowKeys keys, DeletedRows deleted,
+            NormalizedValues normalized,
             TextColumns texts) {
         this.edit = edit;
         this.author = author;
@@ -80,17 +81,17 @@ final class Merge {
         edit.removed.reversed().forEach(this::delete);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return updates.isEmpty() && sets.isEmpty() && inserts.isEmpty() && moves.isEmpty() && deletes.isEmpty()
                 && orders.isEmpty();
     }
 
-    boolean changesOnlyTexts() {
+    public boolean changesOnlyTexts() {
         return sets.isEmpty() && !edit.changesLists() && updates.stream().allMatch(cell -> cell.column().text != null);
     }
 
     /** Returns the existing rows that a write may change. */
-    Set<Row> touched() {
+    public Set<Row> touched() {
         Set<Row> rows = new HashSet<>(deletes);
         Stream.concat(updates.stream(), sets.keySet().stream()).forEach(cell -> rows.add(cell.row()));
         Stream.concat(inserts.stream(), deletes.stream()).forEach(row -> rows.add(row.parent()));
@@ -104,7 +105,7 @@ final class Merge {
     }
 
     /** Returns the lists of existing rows that gain or lose a row. */
-    Set<Difference.RowList> resized() {
+    public Set<Difference.RowList> resized() {
         return Stream.concat(
                 Stream.of(inserts.stream(), deletes.stream(), moves.stream().map(Move::row)).flatMap(rows -> rows)
                         .map(row -> new Difference.RowList(row.parent(), row.table)),
@@ -113,7 +114,7 @@ final class Merge {
     }
 
     /** Returns the rows that no other transaction can change until the write is committed. */
-    Set<Row> locked() {
+    public Set<Row> locked() {
         Set<Row> rows = touched();
         rows.add(root);
         rows.addAll(inserts);
@@ -197,8 +198,7 @@ final class Merge {
     }
 
     /** Returns the read-only columns of an inserted row that have the values from before its deletion, or null. */
-    @Nullable
-    Set<Table.Column> returningValues(Row inserted) {
+    public @Nullable Set<Table.Column> returningValues(Row inserted) {
         Return found = returning.get(inserted);
         return found == null ? null : found.readOnly;
     }
@@ -277,7 +277,7 @@ final class Merge {
      *
      * @throws Rejected unless each new, moved or deleted row is where the edit has put it
      */
-    void verify(Row written) {
+    public void verify(Row written) {
         Map<String, Row> rows = written.byId();
         boolean placed = Stream.concat(inserts.stream(), moves.stream().map(Move::row)).allMatch(
                 row -> rows.containsKey(row.id) && rows.get(row.id).parent().id.equals(row.parent().id));
@@ -301,7 +301,7 @@ final class Merge {
         Object unused = written.table.record(written, Row::key);
     }
 
-    static Rejected cannotSet(Difference.Cell cell) {
+    public static Rejected cannotSet(Difference.Cell cell) {
         return new Rejected(cell.field(), Rejected.READ_ONLY,
                 Reason.of(cell.row().table.pathOf(cell.column()) + " cannot be set here", "linkReadOnly"));
     }

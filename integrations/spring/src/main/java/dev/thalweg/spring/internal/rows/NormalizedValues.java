@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The values of a document that its own writes have stored differently, because of a setter, a hook or the database.
  * The next edit can arrive before the refresh that brings them, and must not count them as conflicts. Immutable.
  */
-final class NormalizedValues {
-    static final NormalizedValues NONE = new NormalizedValues(Map.of());
+public final class NormalizedValues {
+    public static final NormalizedValues NONE = new NormalizedValues(Map.of());
 
     private record Place(String rowId, Table.Column column) {}
 
@@ -44,15 +44,14 @@ final class NormalizedValues {
     }
 
     /** Returns the id of the user whose write has made the stored value of the shown one, or null. */
-    @Nullable
-    String authorOf(Row shown, Row stored, Table.Column column) {
+    public @Nullable String authorOf(Row shown, Row stored, Table.Column column) {
         Value known = values.get(new Place(shown.id, column));
         return known != null && Row.same(known.shown, shown.get(column)) && Row.same(known.stored, stored.get(column))
                 ? known.author : null;
     }
 
     /** Returns the values after a write, given the rows that were read back in its transaction. */
-    NormalizedValues after(Difference edit, Merge merge, Row written) {
+    public NormalizedValues after(Difference edit, Merge merge, Row written) {
         Map<Place, Value> next = new HashMap<>(values);
         next.entrySet().removeIf(entry -> {
             Row shown = edit.after.get(entry.getKey().rowId);

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a linked document that this instance has loaded, and so owns. Edits, polls, refreshes and requests for
  * tokens report their results here, each from its own thread. Thread-safe.
  */
-final class OpenForm {
+public final class OpenForm {
     /* Longer than a document stays loaded without clients, which the attempts to merge would otherwise prevent. */
     private static final int MAX_PAUSE = 60;
     /* Fewer are normal while another transaction has a lock. */
@@ -32,37 +32,37 @@ final class OpenForm {
     private int pause;
     private int remaining;
 
-    OpenForm(DocumentKey document) {
+    public OpenForm(DocumentKey document) {
         this.document = document;
         texts = new TextColumns(document);
     }
 
-    DocumentKey document() {
+    public DocumentKey document() {
         return document;
     }
 
-    TextColumns texts() {
+    public TextColumns texts() {
         return texts;
     }
 
     /** Returns the rows that the document shows, or null if these are unknown. */
-    synchronized @Nullable Row shown() {
+    public synchronized @Nullable Row shown() {
         return shown;
     }
 
     /** Notes the rows after an accepted edit. All edits of the document pass through this instance. */
-    synchronized void edited(@Nullable Row rows) {
+    public synchronized void edited(@Nullable Row rows) {
         shown = rows;
     }
 
     /** Notes the rows after an accepted refresh, which may be that of another release, and is not stored yet. */
-    synchronized void refreshAccepted(@Nullable Row rows) {
+    public synchronized void refreshAccepted(@Nullable Row rows) {
         shown = rows;
         complete = false;
     }
 
     /** Returns {@link #shown}, or null unless a refresh could change nothing but these rows. */
-    synchronized @Nullable Row shownIfComplete() {
+    public synchronized @Nullable Row shownIfComplete() {
         return complete ? shown : null;
     }
 
@@ -72,7 +72,7 @@ final class OpenForm {
      * @param earlier what {@link #shown} returned before the document was read
      * @param rows    those that it has shown then
      */
-    synchronized void foundComplete(@Nullable Row earlier, Row rows) {
+    public synchronized void foundComplete(@Nullable Row earlier, Row rows) {
         if (shown == earlier && (earlier == null || earlier.matches(rows))) {
             shown = earlier == null ? rows : earlier;
             complete = true;
@@ -84,13 +84,13 @@ final class OpenForm {
      *
      * @param earlier what {@link #shown} returned before the refresh
      */
-    synchronized void refreshed(@Nullable Row earlier, Row rows) {
+    public synchronized void refreshed(@Nullable Row earlier, Row rows) {
         if (shown == earlier) {
             shown = rows;
         }
     }
 
-    synchronized NormalizedValues normalized() {
+    public synchronized NormalizedValues normalized() {
         return normalized;
     }
 
@@ -106,7 +106,7 @@ final class OpenForm {
     }
 
     /** Returns whether this poll may start a refresh. */
-    synchronized boolean beginRefresh() {
+    public synchronized boolean beginRefresh() {
         if (refreshing || remaining-- > 0) {
             return false;
         }
@@ -115,14 +115,14 @@ final class OpenForm {
     }
 
     /** @param refused whether the service has not stored it, after which further attempts become rarer */
-    synchronized void endRefresh(boolean refused) {
+    public synchronized void endRefresh(boolean refused) {
         refreshing = false;
         pause = refused ? Math.min(2 * pause + 1, MAX_PAUSE) : 0;
         remaining = pause;
     }
 
     /** Runs a refresh for which typing has left no pause. Edits of texts are deferred meanwhile. */
-    <T> T refreshUrgently(Supplier<T> refresh) {
+    public <T> T refreshUrgently(Supplier<T> refresh) {
         synchronized (this) {
             urgentRefreshes++;
         }
@@ -140,37 +140,37 @@ final class OpenForm {
     }
 
     /** Returns whether its rows must be loaded alone, because they might make the query for all documents fail. */
-    synchronized boolean isUnreadable() {
+    public synchronized boolean isUnreadable() {
         return unreadable;
     }
 
-    synchronized void readFailed() {
+    public synchronized void readFailed() {
         unreadable = true;
     }
 
-    synchronized void readSucceeded() {
+    public synchronized void readSucceeded() {
         unreadable = false;
     }
 
     /** Returns whether the caller must revoke the tokens. That is true once, until {@link #allowRevocation}. */
-    synchronized boolean beginRevocation() {
+    public synchronized boolean beginRevocation() {
         boolean first = !revoked;
         revoked = true;
         return first;
     }
 
     /** Returns whether its rows are missing or unreadable, or its tokens have just been revoked for another reason. */
-    synchronized boolean isClosed() {
+    public synchronized boolean isClosed() {
         return revoked || unreadable;
     }
 
     /** Notes that valid tokens may exist, because a poll has found the root or a revocation has failed. */
-    synchronized void allowRevocation() {
+    public synchronized void allowRevocation() {
         revoked = false;
     }
 
     /** Returns the texts for which tokens have no rights. */
-    synchronized Set<String> uneditable() {
+    public synchronized Set<String> uneditable() {
         return uneditable == null ? Set.of() : uneditable;
     }
 
@@ -182,7 +182,7 @@ final class OpenForm {
     }
 
     /** Notes the texts that an edit would damage now, and returns whether existing tokens have other rights. */
-    synchronized boolean updateUneditable(Set<String> current) {
+    public synchronized boolean updateUneditable(Set<String> current) {
         boolean changed = uneditable != null && !uneditable.equals(current);
         uneditable = current;
         return changed;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A write cannot tell an outage from a lock or a slow hook. Tenants can have databases of their own, so the reads of one do
  * not end the outage of another.
  */
-final class Outage {
+public final class Outage {
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     /* The tenant that has failed last may never be read again. */
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -26,12 +26,12 @@ final class Outage {
     /* Counts the beginnings and ends. The result of a read that overlaps one of them says nothing about the time since. */
     private final AtomicInteger changes = new AtomicInteger();
 
-    Outage(String prefix) {
+    public Outage(String prefix) {
         this.prefix = prefix;
     }
 
     /** Runs a read, and notes whether the database has answered. */
-    <T> T watch(String tenantId, Supplier<T> read) {
+    public <T> T watch(String tenantId, Supplier<T> read) {
         int before = changes.get();
         try {
             T result = read.get();
@@ -45,7 +45,7 @@ final class Outage {
         }
     }
 
-    synchronized boolean isOngoing() {
+    public synchronized boolean isOngoing() {
         return lastTenant != null;
     }
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the open documents of one link with their rows, and refreshes those that differ. Thread-safe. */
-final class Polls {
+public final class Polls {
     private static final int MAX_KEYS = 500;
 
     private final String prefix;
@@ -32,7 +32,7 @@ final class Polls {
     private final Set<String> busyTenants = ConcurrentHashMap.newKeySet();
 
     /** @param open the documents of all links */
-    Polls(String prefix, Map<DocumentKey, OpenForm> open, LinkedTables tables, Refresher refresher,
+    public Polls(String prefix, Map<DocumentKey, OpenForm> open, LinkedTables tables, Refresher refresher,
             Comparison comparison, Problems problems, LinkThreads threads) {
         this.prefix = prefix;
         this.open = open;
@@ -45,12 +45,12 @@ final class Polls {
     }
 
     /** Returns what is known about a document, which is nothing if it has just been unloaded. */
-    OpenForm form(DocumentKey document) {
+    public OpenForm form(DocumentKey document) {
         return Objects.requireNonNullElseGet(open.get(document), () -> new OpenForm(document));
     }
 
     /** Called for each accepted edit of the record. */
-    void shows(DocumentKey document, @Nullable Row rows, boolean isRefresh) {
+    public void shows(DocumentKey document, @Nullable Row rows, boolean isRefresh) {
         if (isRefresh) {
             form(document).refreshAccepted(rows);
         } else {
@@ -59,7 +59,7 @@ final class Polls {
     }
 
     /** Returns the same as {@link #form}, with the markup that edits have removed. Blocks. */
-    OpenForm formWithMarkup(DocumentKey document) {
+    public OpenForm formWithMarkup(DocumentKey document) {
         OpenForm form = form(document);
         histories.read(form);
         return form;
@@ -71,7 +71,7 @@ final class Polls {
      *
      * @param began when the checks of the edit began, in nanoseconds
      */
-    void afterTextEdit(DocumentKey document, MarkupRemovals.Batch edit, long began) {
+    public void afterTextEdit(DocumentKey document, MarkupRemovals.Batch edit, long began) {
         OpenForm form = form(document);
         if (form.texts().committed(edit)) {
             long left = tables.limit().millis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
@@ -82,7 +82,7 @@ final class Polls {
     }
 
     /** Starts a poll for each tenant whose last one has ended, and stores the markup that edits have removed. */
-    void start() {
+    public void start() {
         forms().collect(Collectors.groupingBy(form -> form.document().tenantId())).forEach((tenantId, forms) -> {
             if (busyTenants.add(tenantId)) {
                 threads.polls.execute(() -> poll(tenantId, forms));
@@ -92,7 +92,7 @@ final class Polls {
     }
 
     /** Stores the markup that edits have removed, before the application stops. */
-    void stop() {
+    public void stop() {
         saveMarkup(Duration.ZERO, Runnable::run);
     }
 
@@ -174,7 +174,7 @@ final class Polls {
     }
 
     /** Starts the refresh of a document whose tree does not fit the record. Returns false if none could rebuild it. */
-    boolean rebuildSoon(DocumentKey document) {
+    public boolean rebuildSoon(DocumentKey document) {
         OpenForm form = form(document);
         if (form.isClosed() || !tables.hasKey(document) || !refresher.canRefresh(document)) {
             return false;
@@ -183,7 +183,7 @@ final class Polls {
         return true;
     }
 
-    void refreshSoon(OpenForm form) {
+    public void refreshSoon(OpenForm form) {
         if (form.beginRefresh()) {
             threads.refreshes.execute(() -> refresh(form));
         }

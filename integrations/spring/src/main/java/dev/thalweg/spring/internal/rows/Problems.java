@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The documents of a link that could not be refreshed, for the log and the health. Thread-safe. */
-final class Problems {
+public final class Problems {
     /** The status of a request for a document whose rows cannot be shown. After any other, a form would only wait. */
     static final int UNREADABLE = 403;
 
@@ -28,7 +28,7 @@ final class Problems {
     private final Map<String, Problem> problems = new LinkedHashMap<>();
 
     /** Records a failure, and returns it with a message that users may see. */
-    synchronized ServiceException report(Object subject, RuntimeException cause) {
+    public synchronized ServiceException report(Object subject, RuntimeException cause) {
         Failure failure;
         if (cause instanceof ServiceException) {
             failure = Failure.temporary(503, Reasons.documentUnavailable());
@@ -58,11 +58,11 @@ final class Problems {
                 : Failures.isTransient(cause);
     }
 
-    synchronized void clear(Object subject) {
+    public synchronized void clear(Object subject) {
         problems.remove(subject.toString());
     }
 
-    synchronized List<String> list() {
+    public synchronized List<String> list() {
         problems.values().removeIf(problem -> System.nanoTime() - problem.time > KEPT_NANOS);
         return problems.entrySet().stream()
                 .map(entry -> "Cannot refresh " + entry.getKey() + ": " + entry.getValue().reason).toList();

@@ -40,25 +40,25 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the documents of one link, and copies their rows into them. Its methods block. Thread-safe. */
-final class Refresher {
+public final class Refresher {
     /** How a refresh has ended. */
-    sealed interface Result {}
+    public sealed interface Result {}
 
     /** The document has shown these rows at some time during the call. An edit would damage the uneditable texts. */
-    record Current(Row rows, Set<String> uneditable) implements Result {}
+    public record Current(Row rows, Set<String> uneditable) implements Result {}
 
     /** The root does not exist. */
-    record Missing() implements Result {}
+    public record Missing() implements Result {}
 
     /** The document is locked, is being edited all the time, is owned by a release with another record, or does not exist. */
-    record Skipped() implements Result {}
+    public record Skipped() implements Result {}
 
     private enum State {
         MISSING, LOCKED, EDITABLE
     }
 
     /** The reason with which the owner of a document rejects a refresh that does not fit its own record. */
-    static final String OTHER_RECORD = "The owner of this document has another version of its record";
+    public static final String OTHER_RECORD = "The owner of this document has another version of its record";
 
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     /* Users can add names to a schema. */
@@ -82,7 +82,7 @@ final class Refresher {
      * @param alone tells whether no other release runs
      * @param owned tells whether this instance has loaded a document
      */
-    Refresher(EmbeddedService service, LinkedTree tree, LinkedTables tables, BooleanSupplier alone,
+    public Refresher(EmbeddedService service, LinkedTree tree, LinkedTables tables, BooleanSupplier alone,
             Predicate<DocumentKey> owned) {
         this.service = service;
         this.alone = alone;
@@ -93,7 +93,7 @@ final class Refresher {
     }
 
     /* A client that is kept would have to follow the suspension and deletion of its tenant. */
-    ThalwegClient client(DocumentKey document) {
+    public ThalwegClient client(DocumentKey document) {
         try {
             return service.client(new DocumentAccess(document.tenantId(), USER,
                     List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE, WriteThrough.REFRESH,
@@ -104,7 +104,7 @@ final class Refresher {
     }
 
     /** @param opens whether the document is about to be opened, and so is created if it is missing */
-    Result refresh(OpenForm form, boolean opens) {
+    public Result refresh(OpenForm form, boolean opens) {
         DocumentKey document = form.document();
         if (!tables.hasKey(document)) {
             return new Missing();
@@ -124,7 +124,7 @@ final class Refresher {
     }
 
     /** Refreshes a document, and removes its {@link UnlinkedValues}. Returns false if it does not exist. */
-    boolean removeUnlinked(OpenForm form, List<String> texts) {
+    public boolean removeUnlinked(OpenForm form, List<String> texts) {
         DocumentKey document = form.document();
         State state = tables.hasKey(document) ? state(document) : State.MISSING;
         if (state == State.MISSING) {
@@ -160,7 +160,7 @@ final class Refresher {
         }
     }
 
-    boolean isAlone() {
+    public boolean isAlone() {
         return alone.getAsBoolean();
     }
 
@@ -171,7 +171,7 @@ final class Refresher {
     }
 
     /** Returns whether a document exists and is not locked. */
-    boolean canRefresh(DocumentKey document) {
+    public boolean canRefresh(DocumentKey document) {
         return state(document) == State.EDITABLE;
     }
 
@@ -347,7 +347,7 @@ final class Refresher {
         service.server().revokeDocument(document.tenantId(), document.documentId());
     }
 
-    void delete(DocumentKey document) {
+    public void delete(DocumentKey document) {
         try (ThalwegClient client = client(document)) {
             waitFor(client.delete(document.documentId()).thenApply(done -> true));
         } catch (ServiceException e) {
@@ -358,7 +358,7 @@ final class Refresher {
         tables.deleteKeys(document);
     }
 
-    static <T> T waitFor(CompletableFuture<T> future) {
+    public static <T> T waitFor(CompletableFuture<T> future) {
         try {
             return future.get(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
@@ -371,7 +371,7 @@ final class Refresher {
         }
     }
 
-    static ServiceException unavailable(Exception cause) {
+    public static ServiceException unavailable(Exception cause) {
         ServiceException exception = new ServiceException(Failure.temporary(503, Reasons.documentUnavailable()));
         exception.initCause(cause);
         return exception;

@@ -7,17 +7,17 @@ import dev.thalweg.protocol.internal.Rejection;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects an edit, with a message that its author may see. */
-final class Rejected extends RuntimeException {
-    static final String INVALID = "row-invalid-value";
+public final class Rejected extends RuntimeException {
+    public static final String INVALID = "row-invalid-value";
     /** Another column than the edited ones is invalid, or the row as a whole. Forms send the value again with the next. */
-    static final String INVALID_ROW = "row-invalid";
-    static final String READ_ONLY = "row-read-only";
-    static final String DENIED = "row-access-denied";
-    static final String CONFLICT = "row-changed";
-    static final String MISSING = "row-missing";
-    static final String EXISTS = "row-exists";
-    static final String UNREADABLE = "row-unreadable";
-    static final String NOT_STORED = "row-not-stored";
+    public static final String INVALID_ROW = "row-invalid";
+    public static final String READ_ONLY = "row-read-only";
+    public static final String DENIED = "row-access-denied";
+    public static final String CONFLICT = "row-changed";
+    public static final String MISSING = "row-missing";
+    public static final String EXISTS = "row-exists";
+    public static final String UNREADABLE = "row-unreadable";
+    public static final String NOT_STORED = "row-not-stored";
 
     private static final long serialVersionUID = 1L;
     private static final int MAX_CHARACTERS = 1000;
@@ -32,12 +32,12 @@ final class Rejected extends RuntimeException {
      *
      * @param field null for the edited one
      */
-    Rejected(@Nullable String field, String code, String reason) {
+    public Rejected(@Nullable String field, String code, String reason) {
         this(field, code, reason, null);
     }
 
     /** Rejects with a reason that pages can word themselves. */
-    Rejected(@Nullable String field, String code, Reason reason) {
+    public Rejected(@Nullable String field, String code, Reason reason) {
         this(field, code, reason.sentence(), new Reason(reason.sentence(), reason.key(), reason.arguments().stream()
                 .limit(MAX_ARGUMENTS).map(argument -> SafeLog.shorten(argument, MAX_CHARACTERS)).toList()));
     }

@@ -15,31 +15,30 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A row with its children, as a document or the database has it. */
-final class Row {
-    final Table table;
+public final class Row {
+    public final Table table;
     /** Its identifier in the document; empty for the root. */
-    String id = "";
+    public String id = "";
     /** Its key in the database; null in a document, and until a new row is inserted. */
-    @Nullable
-    String key;
+    public @Nullable String key;
     private @Nullable Row parent;
     private final Map<Table.Column, @Nullable Object> values = new HashMap<>();
     private final Map<Table, List<Row>> lists = new HashMap<>();
 
-    Row(Table table) {
+    public Row(Table table) {
         this.table = table;
         table.children.forEach(child -> lists.put(child, new ArrayList<>()));
         table.columns.stream().filter(column -> column.isSet).forEach(column -> values.put(column, List.of()));
     }
 
     /** Compares two values of a column. */
-    static boolean same(@Nullable Object first, @Nullable Object second) {
+    public static boolean same(@Nullable Object first, @Nullable Object second) {
         return Objects.equals(first, second)
                 || (first != null && second != null && comparable(first).equals(comparable(second)));
     }
 
     /** Removes what databases do not keep: the scale of a decimal, the zone of a time, and the order of a set. */
-    static Object comparable(Object value) {
+    public static Object comparable(Object value) {
         return switch (value) {
             case BigDecimal decimal -> decimal.stripTrailingZeros();
             case OffsetDateTime time -> time.toInstant();
@@ -49,33 +48,32 @@ final class Row {
         };
     }
 
-    @Nullable
-    Object get(Table.Column column) {
+    public @Nullable Object get(Table.Column column) {
         return values.get(column);
     }
 
-    List<?> elements(Table.Column set) {
+    public List<?> elements(Table.Column set) {
         return (List<?>) Objects.requireNonNull(get(set));
     }
 
     /** Returns the value of a text's column, where {@code NULL} is empty. */
-    String text(Table.Text text) {
+    public String text(Table.Text text) {
         return Objects.toString(values.get(table.texts.get(text)), "");
     }
 
-    void set(Table.Column column, @Nullable Object value) {
+    public void set(Table.Column column, @Nullable Object value) {
         values.put(column, value);
     }
 
-    String key() {
+    public String key() {
         return Objects.requireNonNull(key, () -> "the key of a new row of '" + table.path + "' was not reported");
     }
 
-    boolean isRoot() {
+    public boolean isRoot() {
         return table.parent == null;
     }
 
-    Row parent() {
+    public Row parent() {
         return Objects.requireNonNull(parent);
     }
 
@@ -87,7 +85,7 @@ final class Row {
         return parent().list(table);
     }
 
-    void add(Row child) {
+    public void add(Row child) {
         add(list(child.table).size(), child);
     }
 
@@ -97,13 +95,13 @@ final class Row {
     }
 
     /** Returns this row and all below it, parents first. */
-    Stream<Row> all() {
+    public Stream<Row> all() {
         return Stream.concat(Stream.of(this),
                 table.children.stream().flatMap(child -> list(child).stream()).flatMap(Row::all));
     }
 
     /** Returns {@link #all} by identifier, or throws {@link Rejected} if two have the same. */
-    Map<String, Row> byId() {
+    public Map<String, Row> byId() {
         Map<String, Row> rows = new LinkedHashMap<>();
         all().forEach(row -> {
             if (rows.put(row.id, row) != null) {
@@ -115,7 +113,7 @@ final class Row {
     }
 
     /** Returns the name by which a form knows a field of this row, such as {@code pets.0.name}. */
-    String field(String inRow) {
+    public String field(String inRow) {
         return isRoot() ? inRow : Table.join(listField() + "." + siblings().indexOf(this), inRow);
     }
 
@@ -127,8 +125,7 @@ final class Row {
      * Returns the value that a refresh gives a row of a document. Two users who add the same element of a set leave two
      * copies there, and the history would call it a removal if one of them went.
      */
-    @Nullable
-    Object shownOver(Row shown, Table.Column column) {
+    public @Nullable Object shownOver(Row shown, Table.Column column) {
         if (same(get(column), shown.get(column))) {
             return shown.get(column);
         }
@@ -136,7 +133,7 @@ final class Row {
     }
 
     /** Returns whether another row has the same identifier, values and children. Texts are not compared. */
-    boolean matches(Row other) {
+    public boolean matches(Row other) {
         return id.equals(other.id)
                 && table.columns.stream()
                         .allMatch(column -> column.text != null || same(get(column), other.shownOver(this, column)))

@@ -16,7 +16,7 @@ import org.springframework.transaction.support.TransactionOperations;
  * has added keeps the identifier that its author has chosen, and has an entry with its address. A row that an edit has
  * deleted has an entry with an empty address, which permits an undo to insert it again.
  */
-final class RowKeys {
+public final class RowKeys {
     private static final String CREATE = """
             create table if not exists thalweg_row_keys (
               tenant_id varchar(256) not null,
@@ -34,12 +34,12 @@ final class RowKeys {
     private final Map<String, String> addresses = new HashMap<>();
     private final Map<String, String> identifiers = new HashMap<>();
 
-    RowKeys(DocumentKey document) {
+    public RowKeys(DocumentKey document) {
         this.document = document;
     }
 
     /** Creates the table if it is missing. */
-    static void createTable(JdbcClient sql, TransactionOperations transactions, Database.Product product) {
+    public static void createTable(JdbcClient sql, TransactionOperations transactions, Database.Product product) {
         String statement = CREATE + (product == Database.Product.MARIADB ? MARIADB_OPTIONS : "");
         OwnTables.create(
                 () -> transactions.execute(
@@ -49,7 +49,7 @@ final class RowKeys {
     }
 
     /** Reads the entries of some documents of one tenant. */
-    static void load(JdbcClient sql, String tenantId, Collection<RowKeys> all) {
+    public static void load(JdbcClient sql, String tenantId, Collection<RowKeys> all) {
         Map<String, RowKeys> byId = all.stream()
                 .collect(Collectors.toMap(keys -> keys.document.documentId(), keys -> keys));
         sql.sql("select document_id, row_id, row_key from thalweg_row_keys where tenant_id = :tenant"
@@ -62,14 +62,14 @@ final class RowKeys {
                 });
     }
 
-    static int delete(JdbcClient sql, DocumentKey document) {
+    public static int delete(JdbcClient sql, DocumentKey document) {
         Deletion.forgetAll(sql, document);
         return sql.sql("delete from thalweg_row_keys" + OF_DOCUMENT).params(document.tenantId(), document.documentId())
                 .update();
     }
 
     /** Gives stored rows the identifiers that they have in the document. */
-    Row identify(Row root) {
+    public Row identify(Row root) {
         root.all().skip(1).forEach(row -> {
             String derived = address(row);
             // Other code has inserted a row with the key of one that an edit has deleted.
@@ -81,17 +81,17 @@ final class RowKeys {
         return root;
     }
 
-    boolean isDeleted(String id) {
+    public boolean isDeleted(String id) {
         return DELETED.equals(addresses.get(id));
     }
 
     /** Returns whether a row with this identifier may be inserted. */
-    boolean isFree(String id) {
+    public boolean isFree(String id) {
         return addresses.containsKey(id) ? isDeleted(id) : !id.contains(":");
     }
 
     /** Records the rows that were inserted and deleted. */
-    void store(JdbcClient sql, Merge merge) {
+    public void store(JdbcClient sql, Merge merge) {
         for (Row row : merge.deletes) {
             put(sql, row.id, DELETED);
             merge.deletion(row).store(sql, document, row.id);

@@ -163,8 +163,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         }
     }
 
-    @Nullable
-    RunningLink linkOf(String documentId) {
+    public @Nullable RunningLink linkOf(String documentId) {
         for (RunningLink link : links) {
             if (documentId.startsWith(link.prefix)) {
                 return link;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.NumberUtils;
 
 /** Reads and writes the application's tables in the current transaction. Keys are texts in their one valid spelling. */
-interface RowStore {
+public interface RowStore {
     /** Returns the class of the root's key. */
     Class<?> keyType();
 

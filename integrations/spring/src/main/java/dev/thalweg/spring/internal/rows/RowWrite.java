@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param pageLocale that of the author's page, if it has named one
  * @param added      the new rows, by the identifiers that the application sees
  */
-record RowWrite<K>(String tenantId, K key, @Nullable Locale pageLocale,
+public record RowWrite<K>(String tenantId, K key, @Nullable Locale pageLocale,
         Map<String, Row> added) implements Rows.Write<K> {
     @Override
     public Locale locale() {

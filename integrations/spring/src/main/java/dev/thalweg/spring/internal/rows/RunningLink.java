@@ -17,13 +17,13 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** The parts of one link, and what the application calls. Thread-safe. */
-final class RunningLink implements LinkDefinition.Running {
+public final class RunningLink implements LinkDefinition.Running {
     final String prefix;
     final Problems problems = new Problems();
-    final Polls polls;
+    public final Polls polls;
     final EditWriter writer;
     final LinkedTables tables;
-    final Comparison comparison;
+    public final Comparison comparison;
     private final Refresher refresher;
     private final LinkedTexts texts;
     private final LinkedTree tree;

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Lets the requests for a token and for the contents of a document share one preparation. A page sends both at once, and
  * each would load the document and read its rows. Thread-safe.
  */
-final class SharedPreparations {
+public final class SharedPreparations {
     /** The two requests of a page. */
-    enum Request {
+    public enum Request {
         TOKEN, CONTENTS
     }
 
@@ -30,7 +30,7 @@ final class SharedPreparations {
     private final Executor expiry;
 
     /** @param maxAge since its beginning, for which a preparation is shared */
-    SharedPreparations(Duration maxAge) {
+    public SharedPreparations(Duration maxAge) {
         expiry = CompletableFuture.delayedExecutor(maxAge.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
     }
 
@@ -39,8 +39,7 @@ final class SharedPreparations {
      *
      * @param preparation returns the permitted scopes, or null if the rows are missing
      */
-    @Nullable
-    List<String> run(Request request, DocumentKey document, List<String> scopes,
+    public @Nullable List<String> run(Request request, DocumentKey document, List<String> scopes,
             Supplier<@Nullable List<String>> preparation) {
         Key key = new Key(document, List.copyOf(scopes));
         Offer own = new Offer(request, new CompletableFuture<>());

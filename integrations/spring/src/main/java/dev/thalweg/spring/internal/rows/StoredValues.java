@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Compares values that different records have stored. */
-final class StoredValues {
+public final class StoredValues {
     /* Users choose the text, and parsing a number takes quadratic time. */
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,1000}(\\.\\d{1,1000})?([eE][+-]?\\d{1,4})?");
     private static final Pattern DAY = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
@@ -28,16 +28,16 @@ final class StoredValues {
      * Numbers are compared as numbers, also in strings, and arrays without their order. An empty one is no value. A day equals
      * its midnight.
      */
-    static boolean same(@Nullable JsonValue first, @Nullable JsonValue second) {
+    public static boolean same(@Nullable JsonValue first, @Nullable JsonValue second) {
         return Objects.equals(first, second) || comparable(first).equals(comparable(second));
     }
 
-    static boolean isZero(JsonValue value) {
+    public static boolean isZero(JsonValue value) {
         return same(value, JsonValue.of(0));
     }
 
     /** Returns the same value as a wider type stores it: a number as a decimal or a text, and a day with a time. */
-    static JsonValue widened(JsonValue value) {
+    public static JsonValue widened(JsonValue value) {
         return switch (value) {
             case JsonNumber number -> JsonValue.of(new BigDecimal(number.toJson()).toPlainString());
             case JsonString text when DAY.matcher(text.value()).matches() -> JsonValue.of(text.value() + "T00:00");

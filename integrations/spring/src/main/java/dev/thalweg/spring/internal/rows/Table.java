@@ -20,23 +20,22 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /** The root record of a link, or the elements of one of its lists, as columns and child tables. Fixed after the start. */
-final class Table {
+public final class Table {
     /** A component with one value or a set. Those of a nested record are columns of the row that contains it. */
-    static final class Column {
+    public static final class Column {
         /** Its path in the row, such as {@code address.city}. */
-        final String name;
+        public final String name;
         /** The same with stored keys, by which forms know it. */
-        final String field;
+        public final String field;
         /** A column has either this or a {@link #text}. */
-        final @Nullable RecordField component;
-        @Nullable
-        Text text;
+        public final @Nullable RecordField component;
+        public @Nullable Text text;
         /** That of its value or its elements; never a primitive type. */
-        final Class<?> type;
+        public final Class<?> type;
         /** Whether its value is a list of single values, which is never null. */
-        final boolean isSet;
-        boolean insertable;
-        boolean updatable;
+        public final boolean isSet;
+        public boolean insertable;
+        public boolean updatable;
 
         private Column(String name, String field, @Nullable RecordField component, Class<?> type, boolean isSet,
                 boolean writable) {
@@ -51,7 +50,7 @@ final class Table {
     }
 
     /** A column of the root that is a part of the document, and no component of the record. */
-    record Text(String name, TextFormat format, boolean simplifies) {}
+    public record Text(String name, TextFormat format, boolean simplifies) {}
 
     private sealed interface Part {}
 
@@ -64,17 +63,17 @@ final class Table {
     private record Group(RecordClass<Object> record, List<Part> parts, List<Column> columns) implements Part {}
 
     /** Such as {@code pets.visits}; empty for the root. */
-    final String path;
+    public final String path;
     /** The stored key of its list. */
-    final String field;
-    final @Nullable Table parent;
-    final List<Column> columns = new ArrayList<>();
+    public final String field;
+    public final @Nullable Table parent;
+    public final List<Column> columns = new ArrayList<>();
     /** The shared texts among the columns. */
-    final Map<Text, Column> texts = new HashMap<>();
-    final List<Table> children = new ArrayList<>();
-    final boolean readOnly;
-    final boolean deletable;
-    boolean ordered;
+    public final Map<Text, Column> texts = new HashMap<>();
+    public final List<Table> children = new ArrayList<>();
+    public final boolean readOnly;
+    public final boolean deletable;
+    public boolean ordered;
     private final Class<?> record;
     private final Group layout;
 
@@ -94,7 +93,7 @@ final class Table {
     }
 
     /** Returns the root table, or throws an {@link IllegalArgumentException} that names a component or an option. */
-    static Table of(LinkDefinition link) {
+    public static Table of(LinkDefinition link) {
         Table root = new Table(link, link.record, "", "", null);
         link.texts.forEach((name, format) -> root.addText(link, name, format));
         link.simplified
@@ -120,17 +119,17 @@ final class Table {
         texts.put(column.text, column);
     }
 
-    static void require(boolean condition, String path, String problem) {
+    public static void require(boolean condition, String path, String problem) {
         if (!condition) {
             throw new IllegalArgumentException("'" + path + "' " + problem);
         }
     }
 
-    static String join(String outer, String inner) {
+    public static String join(String outer, String inner) {
         return outer.isEmpty() || inner.isEmpty() ? outer + inner : outer + "." + inner;
     }
 
-    static boolean isWithin(String path, String outer) {
+    public static boolean isWithin(String path, String outer) {
         return path.equals(outer) || path.startsWith(outer + ".");
     }
 
@@ -173,11 +172,11 @@ final class Table {
     }
 
     /** Returns this table and all below it, parents first. */
-    Stream<Table> all() {
+    public Stream<Table> all() {
         return Stream.concat(Stream.of(this), children.stream().flatMap(Table::all));
     }
 
-    String pathOf(Column column) {
+    public String pathOf(Column column) {
         return join(path, column.name);
     }
 
@@ -187,8 +186,7 @@ final class Table {
      * @param keys  the stored keys and indexes of an edited place
      * @param added its new node, whose values need components as well
      */
-    @Nullable
-    List<String> undeclared(List<String> keys, @Nullable TreeNode added) {
+    public @Nullable List<String> undeclared(List<String> keys, @Nullable TreeNode added) {
         return !declares(keys) ? keys
                 : added == null ? null : leaves(keys, added).filter(leaf -> !declares(leaf)).findFirst().orElse(null);
     }
@@ -215,7 +213,7 @@ final class Table {
     }
 
     /** Returns the rows of a record. They have no keys. */
-    Row read(Object value) {
+    public Row read(Object value) {
         Row row = new Row(this);
         read(layout, value, row);
         return row;
@@ -239,8 +237,7 @@ final class Table {
     }
 
     /** Returns a column of a row that the record requires and that is empty, or null if there is none. */
-    @Nullable
-    Column lacking(Row row) {
+    public @Nullable Column lacking(Row row) {
         return lacking(layout, row).findFirst().orElse(null);
     }
 
@@ -264,7 +261,7 @@ final class Table {
      *
      * @throws Rejected if a required component has no value
      */
-    Object record(Row row, Function<Row, String> identifiers) {
+    public Object record(Row row, Function<Row, String> identifiers) {
         return record(layout, row, identifiers);
     }
 

@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * refreshes run beside the writes, and may still see the pairs before the latest. The writer of a pair has the
  * history that has led to it. MarkupHistories keeps that while the document is not loaded.
  */
-final class TextColumns {
+public final class TextColumns {
     /** Other code has changed the column of an edited text. The edit is deferred until the document has that change. */
-    static final class Outdated extends RuntimeException {
+    public static final class Outdated extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         Outdated() {
@@ -71,21 +71,21 @@ final class TextColumns {
     /* For the same edit: the deletions that it takes back, and the writers after it if it removes hidden markup. */
     private final Map<String, Set<Integer>> undone = new ConcurrentHashMap<>();
     private final Map<String, TextFormat.Writer> removing = new ConcurrentHashMap<>();
-    final MarkupHistories.State histories = new MarkupHistories.State();
+    public final MarkupHistories.State histories = new MarkupHistories.State();
     private final DocumentKey document;
 
-    TextColumns(DocumentKey document) {
+    public TextColumns(DocumentKey document) {
         this.document = document;
     }
 
     /** Returns whether an export is known to stand for a value, and lacks no changes of a hook. */
-    boolean knows(Table.Text text, String export, String value) {
+    public boolean knows(Table.Text text, String export, String value) {
         Pair pair = known(text, export, value);
         return pair != null && hookChanges(text, export, value, pair) == null;
     }
 
     /** Returns whether {@link #update} would leave a text as it is. Unlike {@link #knows}, it may parse the value. */
-    boolean agrees(Table.Text text, String export, String value) {
+    public boolean agrees(Table.Text text, String export, String value) {
         Pair pair = agreeing(text, export, value);
         return pair != null && hookChanges(text, export, value, pair) == null;
     }
@@ -123,7 +123,7 @@ final class TextColumns {
     }
 
     /** Notes what the exports of the next edit do not always tell: where it has deleted something, and what it undoes. */
-    void editing(ReplicaBatch batch, List<Change> changes) {
+    public void editing(ReplicaBatch batch, List<Change> changes) {
         Container container = batch.replica().container();
         removals.clear();
         undone.clear();
@@ -138,13 +138,13 @@ final class TextColumns {
     }
 
     /** Notes that the tables have that edit. Returns whether it has removed hidden markup. */
-    boolean committed(MarkupRemovals.Batch edit) {
+    public boolean committed(MarkupRemovals.Batch edit) {
         removing.forEach((name, writer) -> histories.removed(name, edit, writer.removals()));
         return !removing.isEmpty();
     }
 
     /** Returns the edits whose markup cannot return into a value. */
-    MarkupRemovals forgotten(Table.Text text, String export, String value) {
+    public MarkupRemovals forgotten(Table.Text text, String export, String value) {
         Pair pair = known(text, export, value);
         MarkupHistories.History stored = histories.unused(text.name());
         TextFormat.Writer writer = stored != null && stored.key().equals(key(export, value))
@@ -166,8 +166,8 @@ final class TextColumns {
      * @throws Rejected if that would damage the column
      * @throws Outdated if it would revert a change of other code
      */
-    @Nullable
-    String edited(Table.Text text, String before, String after, String value, String user, boolean restores) {
+    public @Nullable String edited(Table.Text text, String before, String after, String value, String user,
+            boolean restores) {
         Pair pair = agreeing(text, before, value);
         if (pair == null) {
             if (agreeing(text, after, value) != null) {
@@ -222,7 +222,7 @@ final class TextColumns {
     }
 
     /** Notes what the hooks of a write have made of the texts that it has changed. */
-    void written(Difference edit, Merge merge, Row readBack) {
+    public void written(Difference edit, Merge merge, Row readBack) {
         for (Difference.Cell cell : merge.updates) {
             Table.Text text = cell.column().text;
             if (text != null && !cell.row().text(text).equals(readBack.text(text))) {
@@ -237,7 +237,7 @@ final class TextColumns {
     }
 
     /** Returns the names of the texts that an edit is known to damage. */
-    Set<String> uneditable(Row shown, Row stored) {
+    public Set<String> uneditable(Row shown, Row stored) {
         Set<String> names = new HashSet<>();
         for (Table.Text text : shown.table.texts.keySet()) {
             Pair pair = known(text, shown.text(text), stored.text(text));

@@ -6,9 +6,9 @@ package dev.thalweg.spring.internal.rows;
  *
  * @param millis until the commit must have begun
  */
-record TimeLimit(long millis) {
+public record TimeLimit(long millis) {
     /** Returns the limit for the time that the service gives each check. */
-    static TimeLimit within(long checkMillis) {
+    public static TimeLimit within(long checkMillis) {
         return new TimeLimit(checkMillis * 4 / 5);
     }
 

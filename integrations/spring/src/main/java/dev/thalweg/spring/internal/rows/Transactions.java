@@ -19,8 +19,8 @@ import org.springframework.transaction.PlatformTransactionManager;
  * lacks the caller's transaction, entity manager and tenant. None is read-only, or it might be routed to a replica that
  * lacks the latest edit.
  */
-final class Transactions {
-    final JdbcClient sql;
+public final class Transactions {
+    public final JdbcClient sql;
     final String prefix;
     final JdbcTemplate jdbc;
     final PlatformTransactionManager manager;
@@ -28,15 +28,15 @@ final class Transactions {
     final @Nullable Function<Authentication, Authentication> principals;
     final DataSource source;
     final LinkThreads threads;
-    final TimeLimit limit;
+    public final TimeLimit limit;
     final boolean needsKeys;
     final Database.Use writes;
     final WriteOrder order;
-    final Outage outage;
+    public final Outage outage;
     /* The databases that are set up, by tenant. Tenants can have schemas of their own. */
     final Map<String, Database> databases = new ConcurrentHashMap<>();
 
-    Transactions(PlatformTransactionManager manager, DataSource source, LinkDefinition link, LinkThreads threads,
+    public Transactions(PlatformTransactionManager manager, DataSource source, LinkDefinition link, LinkThreads threads,
             long millis, boolean needsKeys) {
         prefix = link.prefix;
         this.manager = manager;
@@ -54,7 +54,7 @@ final class Transactions {
     }
 
     /** Runs work that sees one state of all tables. */
-    <T> T read(String tenantId, Supplier<T> work) {
+    public <T> T read(String tenantId, Supplier<T> work) {
         return outage.watch(tenantId, new TransactionCall<>(this, tenantId, Database.Use.READ, work)::await);
     }
 
@@ -62,7 +62,7 @@ final class Transactions {
      * Runs work that locks what it writes. It is repeated if a concurrent transaction wins. This returns at the commit,
      * without waiting for what the application runs afterwards.
      */
-    <T> T write(DocumentKey document, Author author, Supplier<T> work) {
+    public <T> T write(DocumentKey document, Author author, Supplier<T> work) {
         return new WriteCall<>(this, document, author, work).await();
     }
 }

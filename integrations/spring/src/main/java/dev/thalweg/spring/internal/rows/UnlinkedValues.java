@@ -16,17 +16,17 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The fields and texts that another release has left in a document. Refreshes keep them only while it may run. */
-final class UnlinkedValues {
+public final class UnlinkedValues {
     private final LinkedTree tree;
     private final Table table;
 
-    UnlinkedValues(LinkedTree tree, Table table) {
+    public UnlinkedValues(LinkedTree tree, Table table) {
         this.tree = tree;
         this.table = table;
     }
 
     /** Describes each that has content, such as {@code the field lines.cost}. */
-    List<String> describe(Container container) {
+    public List<String> describe(Container container) {
         List<String> found = new ArrayList<>();
         fields(container).forEach(field -> found.add("the field " + field));
         texts(container).forEach(text -> found.add("the text " + text));
@@ -34,7 +34,7 @@ final class UnlinkedValues {
     }
 
     /** Returns the names of the texts with content that the type does not declare. */
-    List<String> texts(Container container) {
+    public List<String> texts(Container container) {
         return container.initialObjects().entrySet().stream()
                 .filter(part -> part.getValue() instanceof SharedString text
                         && text.getLength() > 0 && !tree.texts.isDeclared(part.getKey()))
@@ -42,12 +42,12 @@ final class UnlinkedValues {
     }
 
     /** Returns whether a refresh removes something once no other release runs. */
-    boolean hasRemovable(Container container) {
+    public boolean hasRemovable(Container container) {
         return !formerTexts(container).isEmpty() || !fields(container).isEmpty();
     }
 
     /** Returns the texts that are mere copies of a column that is no longer linked. All others may have no other copy. */
-    List<String> formerTexts(Container container) {
+    public List<String> formerTexts(Container container) {
         return texts(container).stream().filter(name -> LinkMarks.wasLinked(container, name)
                 && !hasSuggestions(container.object(name, SharedString.TYPE))).toList();
     }
@@ -86,7 +86,7 @@ final class UnlinkedValues {
      * @param stored null if the root has been deleted; the other fields then keep their values
      * @throws IllegalArgumentException if one of these is linked, or is another kind of part
      */
-    void remove(Container container, @Nullable Row stored, List<String> texts) {
+    public void remove(Container container, @Nullable Row stored, List<String> texts) {
         List<SharedString> strings = new ArrayList<>();
         for (String name : texts) {
             SharedObject<?, ?> part = container.initialObjects().get(name);

@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Compares and merges lists of single values, whose order has no meaning. */
-final class ValueSets {
+public final class ValueSets {
     /** The elements that an edit adds to a stored list and removes from it. */
-    record Change(List<?> added, List<?> removed) {
+    public record Change(List<?> added, List<?> removed) {
         boolean isEmpty() {
             return added.isEmpty() && removed.isEmpty();
         }
@@ -28,7 +28,7 @@ final class ValueSets {
     private ValueSets() {}
 
     /** Returns how often a list has each {@link Row#comparable} value. */
-    static Map<Object, Long> counts(List<?> elements) {
+    public static Map<Object, Long> counts(List<?> elements) {
         return elements.stream().collect(Collectors.groupingBy(Row::comparable, Collectors.counting()));
     }
 

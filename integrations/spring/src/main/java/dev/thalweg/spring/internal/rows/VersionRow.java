@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A row in any version of a form. It is read by stored keys, because that version may have had another record. */
-final class VersionRow {
+public final class VersionRow {
     /** What a version has for a column. */
     sealed interface Value {}
 
@@ -41,7 +41,7 @@ final class VersionRow {
 
     /** Tells whether a value of a narrower type means the same in the present one. */
     @FunctionalInterface
-    interface Widened {
+    public interface Widened {
         Widened NONE = (rowId, column) -> false;
 
         boolean test(String rowId, Table.Column column);

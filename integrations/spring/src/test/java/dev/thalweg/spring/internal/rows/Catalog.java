@@ -20,14 +20,14 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.security.core.context.SecurityContextHolder;
 
 /** An entity of the {@link Clinic} with long texts, and its link. */
-final class Catalog {
-    static final DocumentType<Page> TYPE = DocumentType.of(parts -> new Page(form(parts),
+public final class Catalog {
+    public static final DocumentType<Page> TYPE = DocumentType.of(parts -> new Page(form(parts),
             parts.object("notes", SharedString.TYPE), parts.object("body", SharedString.TYPE),
             parts.object("teaser", SharedString.TYPE), Comments.in(parts, "comments"), parts.objects()));
 
-    record ArticleForm(String name) {}
+    public record ArticleForm(String name) {}
 
-    record Page(TypedTree<ArticleForm> form, SharedString notes, SharedString body, SharedString teaser,
+    public record Page(TypedTree<ArticleForm> form, SharedString notes, SharedString body, SharedString teaser,
             Comments comments, DocumentObjects objects) {
         /* Only the JavaScript API has this option. */
         void setTypingInterval(int millis) {
@@ -37,7 +37,7 @@ final class Catalog {
     }
 
     @Entity(name = "Article")
-    static class Article {
+    public static class Article {
         @Id
         long id;
         @Version
@@ -63,7 +63,7 @@ final class Catalog {
         return parts.tree("form", TreeTypes.of("catalog", ArticleForm.class));
     }
 
-    static RowLink link(String prefix) {
+    public static RowLink link(String prefix) {
         return RowLink.of(prefix, TYPE, ArticleForm.class, Article.class).text("notes").html("body").text("teaser");
     }
 
@@ -85,12 +85,12 @@ final class Catalog {
                 : text.replace("darn", "****").replace(" style=\"white-space: pre-wrap\"", "").strip();
     }
 
-    static void insert(JdbcTemplate sql, long key, String notes, String body) {
+    public static void insert(JdbcTemplate sql, long key, String notes, String body) {
         sql.update("insert into article (id, version, name, teaser, notes, body) values (?, 0, 'Pump', 'New', ?, ?)",
                 key, notes, body);
     }
 
-    static void append(SharedString text, String words) {
+    public static void append(SharedString text, String words) {
         text.insertText(end(text), words);
     }
 

@@ -66,9 +66,9 @@ import org.springframework.security.core.context.SecurityContextHolder;
 @EntityScan
 @EnableJpaAuditing
 @Import(TestClients.class)
-class Clinic {
+public class Clinic {
     static final String KEY = "k".repeat(32);
-    static final DocumentType<Form> TYPE = DocumentType.of(parts -> new Form(
+    public static final DocumentType<Form> TYPE = DocumentType.of(parts -> new Form(
             parts.tree("owner", TreeTypes.of("clinic", OwnerForm.class)), Comments.in(parts, "comments")));
 
     enum Status { ACTIVE, CLOSED }
@@ -86,8 +86,8 @@ class Clinic {
 
     record TaskRow(@Identifier String id, String title) {}
 
-    record Form(TypedTree<OwnerForm> tree, Comments comments) {
-        TypedNode<OwnerForm> owner() {
+    public record Form(TypedTree<OwnerForm> tree, Comments comments) {
+        public TypedNode<OwnerForm> owner() {
             return tree.root();
         }
 
@@ -200,11 +200,11 @@ class Clinic {
                 .map(user -> user.getName() + user.getAuthorities());
     }
 
-    static RowLink link(String prefix) {
+    public static RowLink link(String prefix) {
         return RowLink.of(prefix, TYPE, OwnerForm.class, Owner.class);
     }
 
-    static ConfigurableApplicationContext start(Class<?> links, String database, String... properties) {
+    public static ConfigurableApplicationContext start(Class<?> links, String database, String... properties) {
         return new SpringApplicationBuilder(Clinic.class, links).web(WebApplicationType.NONE)
                 .properties("spring.config.name=none", "spring.main.banner-mode=off", "logging.level.root=error",
                         "logging.level.org.hibernate=off", "spring.datasource.url=" + database,
@@ -216,7 +216,7 @@ class Clinic {
     }
 
     /** Inserts an owner with the pets Leo and Max. Leo has one visit. */
-    static void insert(JdbcTemplate sql, long owner) {
+    public static void insert(JdbcTemplate sql, long owner) {
         sql.update("insert into owner (id, tenant, city, phone, version) values (?, 'acme', 'Oldtown', '111', 0)",
                 owner);
         sql.update("insert into pet (owner_id, name) values (?, 'Leo'), (?, 'Max')", owner, owner);

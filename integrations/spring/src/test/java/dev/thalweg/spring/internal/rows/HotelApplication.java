@@ -22,13 +22,13 @@ import org.springframework.context.annotation.Import;
     HibernateJpaAutoConfiguration.class, ValidationAutoConfiguration.class})
 @EntityScan(basePackageClasses = Hotel.class)
 @Import(TestClients.class)
-class HotelApplication {
+public class HotelApplication {
     @Bean
     DocumentAuthorizer access() {
         return (user, id) -> Optional.of(DocumentRole.EDITOR);
     }
 
-    static ConfigurableApplicationContext start(Class<?> links, String database, String... properties) {
+    public static ConfigurableApplicationContext start(Class<?> links, String database, String... properties) {
         return new SpringApplicationBuilder(links, HotelApplication.class).web(WebApplicationType.NONE)
                 .properties("spring.config.name=none", "spring.main.banner-mode=off", "logging.level.root=error",
                         "logging.level.org.hibernate=off", "logging.level.dev.thalweg.spring.RowLink=warn",
