@@ -595,7 +595,7 @@
             <legacyMode>true</legacyMode>
             <!-- Replacements of JDK classes, which programs use under the original names, and internal packages. A
                  wildcard at the end matches one level. -->
-            <excludePackageNames>dev.thalweg.web.natives,*.internal,*.internal.*,*.internal.*.*</excludePackageNames>
+            <excludePackageNames>*.internal,*.internal.*,*.internal.*.*,*.internal.*.*.*</excludePackageNames>
             <doclint>all,-missing</doclint>
             <!-- The build does not depend on other web sites. -->
             <detectJavaApiLink>false</detectJavaApiLink>

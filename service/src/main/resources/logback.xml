@@ -1,5 +1,5 @@
 <configuration>
-  <conversionRule conversionWord="entry" class="dev.thalweg.service.operations.internal.TextEntry"/>
+  <conversionRule conversionWord="entry" class="dev.thalweg.service.internal.operations.TextEntry"/>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

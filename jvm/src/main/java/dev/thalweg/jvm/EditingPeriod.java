@@ -2,6 +2,7 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.client.HistoryJson;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,19 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.container.AutomaticSummaries;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.internal.summary.AutomaticSummaries;
 import dev.thalweg.history.internal.InMemoryReplaying;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.loopback.LoopbackOptions;
-import dev.thalweg.loopback.LoopbackService;
+import dev.thalweg.jvm.internal.client.ClientSettings;
+import dev.thalweg.jvm.internal.client.InMemoryLink;
+import dev.thalweg.jvm.internal.client.MemoryKeyValueStore;
+import dev.thalweg.jvm.internal.platform.ClientThread;
+import dev.thalweg.jvm.internal.platform.EventLoop;
+import dev.thalweg.jvm.internal.platform.JvmIds;
+import dev.thalweg.loopback.internal.LoopbackOptions;
+import dev.thalweg.loopback.internal.LoopbackService;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.rules.EditRule;

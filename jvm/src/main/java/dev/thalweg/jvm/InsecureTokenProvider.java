@@ -1,7 +1,7 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.driver.InsecureTokens;
 import dev.thalweg.driver.TokenProvider;
+import dev.thalweg.driver.internal.InsecureTokens;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Scopes;

@@ -1,6 +1,6 @@
 package dev.thalweg.jvm;
 
-import dev.thalweg.driver.DocumentUrl;
+import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.ReservedIds;

@@ -1,5 +1,6 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.jvm.internal.platform.ClientThread;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import java.util.concurrent.Callable;

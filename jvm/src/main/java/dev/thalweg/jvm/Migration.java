@@ -1,5 +1,6 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.jvm.internal.projection.Feed;
 import dev.thalweg.schema.DocumentType;
 import java.util.Objects;
 import java.util.function.BiConsumer;

@@ -2,6 +2,8 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.dds.Handle;
 import dev.thalweg.jvm.internal.EditFollower;
+import dev.thalweg.jvm.internal.client.DocumentOpener;
+import dev.thalweg.jvm.internal.projection.Feed;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.schema.DocumentType;
 import java.time.Duration;

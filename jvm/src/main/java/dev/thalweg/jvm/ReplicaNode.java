@@ -1,7 +1,10 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.jvm.internal.ReplicaNodeLog;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.jvm.internal.client.AbstractShared;
+import dev.thalweg.jvm.internal.platform.ClientThread;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.jvm.journal.QueuedJournal;

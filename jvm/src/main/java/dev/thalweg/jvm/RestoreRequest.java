@@ -3,6 +3,7 @@ package dev.thalweg.jvm;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.internal.client.DocumentOpener;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.rules.Change;
 import java.util.List;

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.platform.JvmHttp;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.net.URI;

@@ -5,6 +5,7 @@ import dev.thalweg.history.internal.Replay;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.client.HistoryJson;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Parent;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.SummaryPolicy;
-import dev.thalweg.container.internal.FallbackSummaries;
+import dev.thalweg.container.internal.summary.FallbackSummaries;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
@@ -16,14 +16,24 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.internal.FileDocuments;
 import dev.thalweg.jvm.internal.ManagementRequest;
+import dev.thalweg.jvm.internal.client.AbstractDocument;
+import dev.thalweg.jvm.internal.client.ClientSettings;
+import dev.thalweg.jvm.internal.client.DocumentManager;
+import dev.thalweg.jvm.internal.client.DocumentOpener;
+import dev.thalweg.jvm.internal.client.HistoryJson;
+import dev.thalweg.jvm.internal.client.LocalContents;
+import dev.thalweg.jvm.internal.client.LocalFirstOpener;
+import dev.thalweg.jvm.internal.client.ReplacementPages;
+import dev.thalweg.jvm.internal.platform.ClientThread;
+import dev.thalweg.jvm.internal.projection.Feed;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.signing.JvmSigner;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.schema.Codec;
-import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.schema.internal.DataTypes;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -156,7 +166,7 @@ public final class ThalwegClient implements AutoCloseable {
      * Creates a client that also writes summaries of its documents while it is the elected summarizer, whether or not the
      * service writes summaries itself. Sends nothing yet.
      *
-     * @param summaries when summaries are written, for example {@link dev.thalweg.container.AutomaticSummaries#DEFAULT}
+     * @param summaries when summaries are written, for example {@link dev.thalweg.container.internal.summary.AutomaticSummaries#DEFAULT}
      */
     public static ThalwegClient at(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTypes types, Client client,
             SummaryPolicy summaries) {
@@ -166,7 +176,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a document that has one map, named {@code root}, or creates it.
      *
-     * @param id of the document, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
+     * @param id of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
      * @return fails with a {@link ServiceException} if the document cannot be read, or has no such map
      */
     public CompletableFuture<SharedDocument<SharedMap>> open(String id) {
@@ -176,7 +186,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a document, or creates it. Read-only clients do not create documents.
      *
-     * @param id of the document, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
+     * @param id of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
      * @return fails with a {@link ServiceException} if the document cannot be read, or lacks a part of the type
      */
     public <T> CompletableFuture<SharedDocument<T>> open(String id, DocumentType<T> type) {
@@ -187,7 +197,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a document, or creates it with initial values.
      *
-     * @param id    of the document, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
+     * @param id    of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
      * @param first sets the values of a document that does not exist. If several clients create it concurrently, one of them wins
      * @return fails with a {@link ServiceException} if the document cannot be read, or lacks a part of the type
      */
@@ -215,7 +225,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a document that exists.
      *
-     * @param id of the document, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
+     * @param id of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
      * @return fails with a {@link ServiceException} if there is no such document, or it cannot be read or lacks a part
      *         of the type
      */
@@ -238,7 +248,7 @@ public final class ThalwegClient implements AutoCloseable {
      * Reads a service document with all edits that the service has stored. This client does not connect to it, so other
      * clients do not see it, and the service stores nothing.
      *
-     * @param id     of the document, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
+     * @param id     of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
      * @param reader runs on the client's thread, and must not block. It cannot edit the document, which is closed when
      *               it returns. Only if it returns a plain value is a large one kept and updated for the next call
      * @return the result of the reader, or its exception; fails like {@link #openExisting(String, DocumentType)}
@@ -633,7 +643,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a text that is kept in memory only. Edits that were not sent are lost when the program ends.
      *
-     * @param name of the text, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
+     * @param name of the text, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
      * @return completes when the text has been fetched
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name) {
@@ -643,7 +653,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a text that is stored in a folder, where it can be edited without a connection.
      *
-     * @param name   of the text, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
+     * @param name   of the text, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
      * @param folder for any number of texts; created if it does not exist. One client at a time can use it
      * @return fails with a {@link ServiceException} if the folder cannot be used, and with the code 412 if the stored
      *         text belongs to another service
@@ -655,7 +665,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a text that is stored in a journal, for example in a database, where it can be edited without a connection.
      *
-     * @param name    of the text, or its URL, see {@link dev.thalweg.driver.DocumentUrl}
+     * @param name    of the text, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
      * @param journal for any number of texts; used by this client only, and closed with it
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name, BlockingJournal journal) {

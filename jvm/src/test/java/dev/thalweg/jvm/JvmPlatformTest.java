@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.thalweg.jvm.internal.client.AbstractShared;
+import dev.thalweg.jvm.internal.platform.ClientThread;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Http.Request;
 import dev.thalweg.platform.Http.Response;

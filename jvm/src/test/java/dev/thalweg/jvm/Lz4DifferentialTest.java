@@ -3,7 +3,7 @@ package dev.thalweg.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.lz4.Lz4Frame;
+import dev.thalweg.lz4.internal.Lz4Frame;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.jvm.internal.client.AbstractDocument;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.Codecs;
 import dev.thalweg.schema.DocumentType;

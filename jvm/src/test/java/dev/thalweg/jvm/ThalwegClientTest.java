@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackOptions;
-import dev.thalweg.loopback.LoopbackService;
+import dev.thalweg.jvm.internal.client.DocumentOpener;
+import dev.thalweg.loopback.internal.LoopbackOptions;
+import dev.thalweg.loopback.internal.LoopbackService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

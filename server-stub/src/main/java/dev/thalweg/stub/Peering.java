@@ -1,6 +1,6 @@
 package dev.thalweg.stub;
 
-import dev.thalweg.driver.InsecureTokens;
+import dev.thalweg.driver.internal.InsecureTokens;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.jvm.internal.SafeLog;
@@ -9,9 +9,9 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.sync.HttpSyncTransport;
-import dev.thalweg.sync.SyncBridge;
 import dev.thalweg.sync.SyncLimits;
+import dev.thalweg.sync.internal.HttpSyncTransport;
+import dev.thalweg.sync.internal.SyncBridge;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.testkit.process.ContainerClient;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,6 +1,6 @@
 package dev.thalweg.stub;
 
-import dev.thalweg.driver.InsecureTokens;
+import dev.thalweg.driver.internal.InsecureTokens;
 import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.EventDocument;

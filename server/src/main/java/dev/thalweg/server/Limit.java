@@ -1,7 +1,7 @@
 package dev.thalweg.server;
 
 import dev.thalweg.protocol.ServiceConfiguration;
-import dev.thalweg.sequencing.SequencerLimits;
+import dev.thalweg.sequencing.internal.SequencerLimits;
 import dev.thalweg.sync.SyncLimits;
 import dev.thalweg.sync.internal.SyncRequests;
 import java.util.Locale;

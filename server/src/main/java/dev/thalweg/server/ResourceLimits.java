@@ -1,7 +1,7 @@
 package dev.thalweg.server;
 
 import dev.thalweg.sync.SyncLimits;
-import dev.thalweg.wire.SocketIoTiming;
+import dev.thalweg.wire.internal.SocketIoTiming;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.server.auth.TokenError;
-import dev.thalweg.server.session.internal.FailureLog;
+import dev.thalweg.server.internal.session.FailureLog;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package dev.thalweg.server;
 
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
-import dev.thalweg.server.http.EventLoops;
 import dev.thalweg.server.http.HttpEndpoint;
-import dev.thalweg.server.http.SocketEndpoint;
-import dev.thalweg.server.session.DocumentHost;
-import dev.thalweg.server.sync.SyncHost;
+import dev.thalweg.server.internal.http.EventLoops;
+import dev.thalweg.server.internal.http.SocketEndpoint;
+import dev.thalweg.server.internal.session.DocumentHost;
+import dev.thalweg.server.internal.sync.SyncHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -254,7 +254,7 @@ public final class ServerSettings {
      * Returns a copy whose clients use another host of local-first documents.
      *
      * @param wrapper returns it; its argument serves the documents of this process, and is a
-     *                {@link dev.thalweg.server.sync.SyncService}
+     *                {@link dev.thalweg.server.internal.sync.SyncService}
      */
     public ServerSettings withLocalFirst(UnaryOperator<SyncHost> wrapper) {
         return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,

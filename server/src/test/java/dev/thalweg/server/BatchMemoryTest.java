@@ -3,10 +3,10 @@ package dev.thalweg.server;
 import static dev.thalweg.server.ReplicaService.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.container.internal.Decision;
+import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.lz4.Lz4Frame;
+import dev.thalweg.lz4.internal.Lz4Frame;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.ReplicaService.Writer;
 import java.nio.charset.StandardCharsets;

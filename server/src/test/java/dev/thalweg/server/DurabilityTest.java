@@ -60,7 +60,7 @@ class DurabilityTest {
 
     @Test
     void anUnexpectedErrorRestartsTheDocumentFromStorage() throws Exception {
-        Logger reports = Logger.getLogger("dev.thalweg.server.session.DocumentSession");
+        Logger reports = Logger.getLogger("dev.thalweg.server.internal.session.DocumentSession");
         reports.setLevel(Level.OFF);
         String id;
         try (TestServer server = restart()) {
@@ -89,7 +89,7 @@ class DurabilityTest {
     @Test
     void aFailedWriteDropsItsMessagesAndReloadsTheDocument() throws Exception {
         // The expected failure is not logged in every build.
-        Logger reports = Logger.getLogger("dev.thalweg.server.session.DocumentSession");
+        Logger reports = Logger.getLogger("dev.thalweg.server.internal.session.DocumentSession");
         reports.setLevel(Level.OFF);
         FaultyStore store = new FaultyStore(SqliteStore.open(directory));
         try (TestServer server = TestServer.start(store, ResourceLimits.DEFAULT)) {

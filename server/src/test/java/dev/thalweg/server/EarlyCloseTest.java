@@ -4,9 +4,9 @@ import static dev.thalweg.testkit.async.Futures.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.server.session.internal.DocumentTask.OpenDocument;
+import dev.thalweg.server.internal.session.DocumentTask.OpenDocument;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.testkit.process.ContainerClient;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

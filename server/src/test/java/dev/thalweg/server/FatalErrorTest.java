@@ -3,7 +3,8 @@ package dev.thalweg.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.internal.FatalErrors;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;

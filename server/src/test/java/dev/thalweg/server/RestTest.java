@@ -8,7 +8,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
 import dev.thalweg.server.storage.DocumentStore;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import java.lang.reflect.Proxy;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;

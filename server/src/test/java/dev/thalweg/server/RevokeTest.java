@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.map.SharedMap;
-import dev.thalweg.driver.InsecureTokens;
+import dev.thalweg.driver.internal.InsecureTokens;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.ServiceException;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.protocol.Client;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;

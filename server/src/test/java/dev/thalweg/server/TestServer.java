@@ -7,7 +7,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.auth.TestTokens;
 import dev.thalweg.server.storage.DocumentStore;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

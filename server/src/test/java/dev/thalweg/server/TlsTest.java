@@ -10,7 +10,7 @@ import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.auth.TestTokens;
 import dev.thalweg.server.http.HttpEndpoint;
 import dev.thalweg.server.http.HttpEndpoint.Response;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.testkit.async.SocketListener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -6,7 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
-import dev.thalweg.sync.HubMessages;
+import dev.thalweg.sync.internal.HubMessages;
 import dev.thalweg.testkit.async.SocketListener;
 import java.net.URI;
 import java.net.http.WebSocket;

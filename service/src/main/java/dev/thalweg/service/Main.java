@@ -1,7 +1,7 @@
 package dev.thalweg.service;
 
 import dev.thalweg.service.internal.cli.ServiceCommand;
-import dev.thalweg.service.settings.Settings;
+import dev.thalweg.service.internal.settings.Settings;
 import java.security.Security;
 import java.util.List;
 import java.util.Map;

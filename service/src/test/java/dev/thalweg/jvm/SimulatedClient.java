@@ -2,6 +2,12 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.jvm.internal.client.ClientSettings;
+import dev.thalweg.jvm.internal.client.DocumentManager;
+import dev.thalweg.jvm.internal.client.DocumentOpener;
+import dev.thalweg.jvm.internal.platform.ClientThread;
+import dev.thalweg.jvm.internal.platform.EventLoop;
+import dev.thalweg.jvm.internal.projection.MigrationRun;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;

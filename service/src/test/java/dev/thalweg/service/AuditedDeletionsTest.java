@@ -15,7 +15,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.service.operations.Logs;
+import dev.thalweg.service.internal.operations.Logs;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

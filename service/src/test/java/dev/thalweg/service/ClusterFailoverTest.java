@@ -1,7 +1,7 @@
 package dev.thalweg.service;
 
-import static dev.thalweg.service.postgres.TestDatabase.plain;
-import static dev.thalweg.service.postgres.TestDatabase.query;
+import static dev.thalweg.service.internal.postgres.TestDatabase.plain;
+import static dev.thalweg.service.internal.postgres.TestDatabase.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,7 +12,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.service.postgres.RestartableServer;
+import dev.thalweg.service.internal.postgres.RestartableServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.thalweg.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.server.Limit;
-import dev.thalweg.service.settings.Settings;
+import dev.thalweg.service.internal.settings.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

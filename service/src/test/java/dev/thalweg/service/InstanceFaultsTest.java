@@ -11,7 +11,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.service.TestInstances.Instance;
-import dev.thalweg.service.postgres.RestartableServer;
+import dev.thalweg.service.internal.postgres.RestartableServer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

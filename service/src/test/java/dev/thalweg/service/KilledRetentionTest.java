@@ -15,7 +15,7 @@ import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.Version;
-import dev.thalweg.service.retention.ServiceSummaries;
+import dev.thalweg.service.internal.retention.ServiceSummaries;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.thalweg.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.thalweg.service.postgres.PostgresSettings;
-import dev.thalweg.service.postgres.TestDatabase;
+import dev.thalweg.service.internal.postgres.PostgresSettings;
+import dev.thalweg.service.internal.postgres.TestDatabase;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProgramResult;
 import java.io.IOException;

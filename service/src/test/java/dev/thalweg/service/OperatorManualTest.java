@@ -16,7 +16,7 @@ import dev.thalweg.jvm.SessionTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.service.postgres.TestDatabase;
+import dev.thalweg.service.internal.postgres.TestDatabase;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.net.URI;
 import java.nio.file.Files;

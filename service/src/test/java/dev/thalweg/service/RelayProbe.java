@@ -6,7 +6,7 @@ import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
-import dev.thalweg.sync.HubMessages;
+import dev.thalweg.sync.internal.HubMessages;
 import dev.thalweg.sync.internal.Relay;
 import dev.thalweg.testkit.async.SocketListener;
 import java.net.URI;

@@ -17,7 +17,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.server.http.internal.route.Permission;
+import dev.thalweg.server.internal.http.route.Permission;
 import dev.thalweg.testkit.schema.Mismatch;
 import dev.thalweg.testkit.schema.Route;
 import dev.thalweg.testkit.schema.Routes;
@@ -56,7 +56,7 @@ class RoutesTest {
     private static final List<String> UNDESCRIBED = List.of("/console", "/auth", "/api/auth", "/api/tenants",
             "/api/admin/tenants");
 
-    private static List<dev.thalweg.server.http.internal.route.Route> declared = List.of();
+    private static List<dev.thalweg.server.internal.http.route.Route> declared = List.of();
 
     private final HttpClient http = HttpClient.newHttpClient();
     private final Set<String> used = new TreeSet<>(OTHERS);

@@ -3,9 +3,9 @@ package dev.thalweg.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.thalweg.service.cluster.internal.ClusterOptions;
-import dev.thalweg.service.postgres.PostgresSettings;
-import dev.thalweg.service.postgres.TestDatabase;
+import dev.thalweg.service.internal.cluster.ClusterOptions;
+import dev.thalweg.service.internal.postgres.PostgresSettings;
+import dev.thalweg.service.internal.postgres.TestDatabase;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;

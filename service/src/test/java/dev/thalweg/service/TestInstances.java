@@ -2,8 +2,8 @@ package dev.thalweg.service;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.thalweg.service.postgres.RestartableServer;
-import dev.thalweg.service.postgres.TestDatabase;
+import dev.thalweg.service.internal.postgres.RestartableServer;
+import dev.thalweg.service.internal.postgres.TestDatabase;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.File;

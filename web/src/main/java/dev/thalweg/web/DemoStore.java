@@ -4,7 +4,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.replication.internal.StoreUser;
-import dev.thalweg.web.module.DatabaseStore;
+import dev.thalweg.web.module.internal.store.DatabaseStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,5 +1,12 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.web.module.internal.CommonExports;
+import dev.thalweg.web.module.internal.JsClient;
+import dev.thalweg.web.module.internal.dds.JsSharedMatrix;
+import dev.thalweg.web.module.internal.dds.JsSharedString;
+import dev.thalweg.web.module.internal.local.TextStore;
+import dev.thalweg.web.module.internal.store.JsStore;
+import dev.thalweg.web.module.internal.tree.JsSharedTree;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSExportClasses;
 import org.teavm.jso.JSObject;

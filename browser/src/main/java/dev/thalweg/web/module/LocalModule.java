@@ -1,6 +1,20 @@
 package dev.thalweg.web.module;
 
 import dev.thalweg.text.internal.AbstractText;
+import dev.thalweg.web.module.internal.JsCollaborativeText;
+import dev.thalweg.web.module.internal.JsInsecureTokens;
+import dev.thalweg.web.module.internal.JsTextUndo;
+import dev.thalweg.web.module.internal.local.JsDocumentFunctions;
+import dev.thalweg.web.module.internal.local.JsEditor;
+import dev.thalweg.web.module.internal.local.JsList;
+import dev.thalweg.web.module.internal.local.JsSession;
+import dev.thalweg.web.module.internal.local.JsSignedReplica;
+import dev.thalweg.web.module.internal.local.JsSignedText;
+import dev.thalweg.web.module.internal.local.JsSigningKey;
+import dev.thalweg.web.module.internal.local.JsTable;
+import dev.thalweg.web.module.internal.local.JsTables;
+import dev.thalweg.web.module.internal.local.JsTesting;
+import dev.thalweg.web.module.internal.local.JsText;
 import org.teavm.jso.JSExportClasses;
 
 /**

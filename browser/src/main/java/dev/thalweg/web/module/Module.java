@@ -1,5 +1,8 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.web.module.internal.CommonExports;
+import dev.thalweg.web.module.internal.local.TextStore;
+import dev.thalweg.web.module.internal.store.JsStore;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSExportClasses;
 import org.teavm.jso.JSObject;

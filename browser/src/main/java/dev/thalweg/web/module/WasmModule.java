@@ -1,6 +1,9 @@
 package dev.thalweg.web.module;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.web.module.internal.js.Errors;
+import dev.thalweg.web.module.internal.js.Js;
+import dev.thalweg.web.module.internal.local.HandleFunctions;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;

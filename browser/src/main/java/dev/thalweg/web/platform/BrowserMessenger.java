@@ -2,7 +2,8 @@ package dev.thalweg.web.platform;
 
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.replication.Messenger;
-import dev.thalweg.replication.Subscribers;
+import dev.thalweg.replication.internal.Subscribers;
+import dev.thalweg.web.platform.internal.BrowserBytes;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.teavm.jso.JSBody;

@@ -1,6 +1,8 @@
 package dev.thalweg.web.platform;
 
 import dev.thalweg.platform.Platform;
+import dev.thalweg.web.platform.internal.BrowserHttp;
+import dev.thalweg.web.platform.internal.BrowserSockets;
 import org.teavm.jso.JSObject;
 
 /** Creates the {@link Platform} of a client in a browser. */

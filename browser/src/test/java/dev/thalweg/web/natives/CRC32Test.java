@@ -12,7 +12,7 @@ class CRC32Test {
     void matchesTheJdk() {
         SplittableRandom random = new SplittableRandom(5);
         Checksum expected = new CRC32();
-        Checksum sum = new dev.thalweg.web.natives.util.zip.CRC32();
+        Checksum sum = new dev.thalweg.web.internal.natives.util.zip.CRC32();
         for (int i = 0; i < 2_000; i++) {
             byte[] bytes = new byte[random.nextInt(40)];
             random.nextBytes(bytes);

@@ -32,7 +32,7 @@ class CollectionsTest {
     void mapsMatchTheJdk(RepetitionInfo seed) {
         SplittableRandom random = new SplittableRandom(seed.getCurrentRepetition());
         Map<Key, Integer> expected = new java.util.LinkedHashMap<>();
-        Map<Key, Integer> map = new dev.thalweg.web.natives.util.LinkedHashMap<>();
+        Map<Key, Integer> map = new dev.thalweg.web.internal.natives.util.LinkedHashMap<>();
         for (int i = 0; i < STEPS; i++) {
             Key key = new Key(random.nextInt(40));
             switch (random.nextInt(8)) {
@@ -53,7 +53,7 @@ class CollectionsTest {
             assertThat(List.copyOf(map.entrySet())).isEqualTo(List.copyOf(expected.entrySet()));
             assertThat(map).hasSameSizeAs(expected).isEqualTo(expected);
         }
-        assertThat(new dev.thalweg.web.natives.util.HashMap<>(map)).isEqualTo(expected);
+        assertThat(new dev.thalweg.web.internal.natives.util.HashMap<>(map)).isEqualTo(expected);
     }
 
     private static boolean removeSome(Collection<Integer> values) {
@@ -62,7 +62,7 @@ class CollectionsTest {
 
     @Test
     void aSortedListNeedsOneComparisonForEachItem() {
-        List<Integer> list = new dev.thalweg.web.natives.util.ArrayList<>(IntStream.range(0, 1000).boxed().toList());
+        List<Integer> list = new dev.thalweg.web.internal.natives.util.ArrayList<>(IntStream.range(0, 1000).boxed().toList());
         int[] comparisons = {0};
         list.sort((one, other) -> {
             comparisons[0]++;
@@ -74,7 +74,7 @@ class CollectionsTest {
     @Test
     void removingManyItemsDoesNotMoveTheRestForEach() {
         int[] moved = {0};
-        List<Integer> list = new dev.thalweg.web.natives.util.ArrayList<>(IntStream.range(0, 1000).boxed().toList()) {
+        List<Integer> list = new dev.thalweg.web.internal.natives.util.ArrayList<>(IntStream.range(0, 1000).boxed().toList()) {
             @Override
             public Integer remove(int index) {
                 moved[0] += size() - index;
@@ -90,7 +90,7 @@ class CollectionsTest {
     void listsMatchTheJdk(RepetitionInfo seed) {
         SplittableRandom random = new SplittableRandom(seed.getCurrentRepetition());
         List<Key> expected = new java.util.ArrayList<>();
-        List<Key> list = new dev.thalweg.web.natives.util.ArrayList<>(0);
+        List<Key> list = new dev.thalweg.web.internal.natives.util.ArrayList<>(0);
         for (int i = 0; i < STEPS; i++) {
             Key key = new Key(random.nextInt(1000));
             int at = random.nextInt(expected.size() + 1);
@@ -112,7 +112,7 @@ class CollectionsTest {
             }
             assertThat(list).isEqualTo(expected);
         }
-        assertThat(new dev.thalweg.web.natives.util.ArrayList<>(list)).isEqualTo(expected);
+        assertThat(new dev.thalweg.web.internal.natives.util.ArrayList<>(list)).isEqualTo(expected);
         assertThatThrownBy(() -> list.get(list.size())).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> list.remove(-1)).isInstanceOf(IndexOutOfBoundsException.class);
     }
@@ -121,7 +121,7 @@ class CollectionsTest {
     void dequesMatchTheJdk(RepetitionInfo seed) {
         SplittableRandom random = new SplittableRandom(seed.getCurrentRepetition());
         Deque<Integer> expected = new java.util.ArrayDeque<>();
-        Deque<Integer> queue = new dev.thalweg.web.natives.util.ArrayDeque<>();
+        Deque<Integer> queue = new dev.thalweg.web.internal.natives.util.ArrayDeque<>();
         for (int i = 0; i < STEPS; i++) {
             switch (random.nextInt(9)) {
                 case 0, 1, 7, 8 -> {
@@ -158,9 +158,9 @@ class CollectionsTest {
 
     @Test
     void throwExceptionsWhenEmpty() {
-        assertThatThrownBy(() -> new dev.thalweg.web.natives.util.ArrayDeque<>().removeFirst())
+        assertThatThrownBy(() -> new dev.thalweg.web.internal.natives.util.ArrayDeque<>().removeFirst())
                 .isInstanceOf(NoSuchElementException.class);
-        assertThatThrownBy(() -> new dev.thalweg.web.natives.util.HashMap<>().keySet().iterator().next())
+        assertThatThrownBy(() -> new dev.thalweg.web.internal.natives.util.HashMap<>().keySet().iterator().next())
                 .isInstanceOf(NoSuchElementException.class);
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.bytes;
 
+import dev.thalweg.bytes.internal.Ascii;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,5 +1,7 @@
 package dev.thalweg.json;
 
+import dev.thalweg.json.internal.CompactCodec;
+
 /**
  * A compact binary JSON encoding that is unique: each value has exactly one encoding. Members keep their order, so two
  * values have equal bytes exactly if they have equal JSON text.

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public interface Http {
     /**
      * Sends a request. Any response counts as a success, whatever its status. The outcome fails if there is no response
-     * within the time that {@link Timeouts} allows.
+     * within the time that {@code Timeouts} allows.
      */
     void send(Request request, Outcome<Response> outcome);
 

@@ -3,7 +3,7 @@
  * browser and the tests implement them; see {@link dev.thalweg.platform.Platform}.
  *
  * <p>Asynchronous results arrive through {@link dev.thalweg.platform.Outcome}, and
- * {@link dev.thalweg.platform.RetryPolicy} decides which errors are permanent.
+ * {@link dev.thalweg.platform.internal.RetryPolicy} decides which errors are permanent.
  */
 @NullMarked
 package dev.thalweg.platform;

@@ -2,6 +2,9 @@ package dev.thalweg.bytes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha1;
+import dev.thalweg.bytes.internal.Sha256;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.SplittableRandom;

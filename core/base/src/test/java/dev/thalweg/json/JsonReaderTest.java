@@ -3,6 +3,7 @@ package dev.thalweg.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.json.internal.JsonDepth;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

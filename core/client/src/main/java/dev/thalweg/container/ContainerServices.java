@@ -1,6 +1,7 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.FallbackSummaries;
+import dev.thalweg.container.internal.summary.Election;
+import dev.thalweg.container.internal.summary.FallbackSummaries;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.ContainerRuntime;
 import java.util.List;
 
 /**

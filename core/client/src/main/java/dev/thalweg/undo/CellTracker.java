@@ -1,7 +1,7 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.cell.CellOperation;
 import dev.thalweg.dds.cell.SharedCell;
+import dev.thalweg.dds.cell.internal.CellOperation;
 import dev.thalweg.json.JsonValue;
 import org.jspecify.annotations.Nullable;
 

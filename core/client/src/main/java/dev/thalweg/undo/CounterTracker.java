@@ -1,7 +1,7 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.counter.CounterOperation;
 import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.dds.counter.internal.CounterOperation;
 import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.undo.UndoOutcome.Reason;

@@ -1,9 +1,9 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.directory.Directory;
-import dev.thalweg.dds.directory.DirectoryOperation;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.directory.internal.DirectoryOperation;
+import dev.thalweg.dds.internal.KeyedOperation;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import dev.thalweg.undo.WriteHistory.Write;

@@ -1,8 +1,8 @@
 package dev.thalweg.undo;
 
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.map.MapOperation;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.map.internal.MapOperation;
 import dev.thalweg.json.JsonValue;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.ormap.OrMapOperation;
-import dev.thalweg.dds.ormap.OrMapValue;
 import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.dds.ormap.internal.OrMapOperation;
+import dev.thalweg.dds.ormap.internal.OrMapValue;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.undo.WriteHistory.Write;

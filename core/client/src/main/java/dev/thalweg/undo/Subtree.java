@@ -1,7 +1,7 @@
 package dev.thalweg.undo;
 
 import dev.thalweg.dds.directory.Directory;
-import dev.thalweg.dds.directory.DirectoryOperation;
+import dev.thalweg.dds.directory.internal.DirectoryOperation;
 import dev.thalweg.json.JsonValue;
 import java.util.LinkedHashMap;
 import java.util.Map;

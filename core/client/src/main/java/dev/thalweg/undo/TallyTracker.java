@@ -1,7 +1,7 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.ormap.OrMapOperation;
 import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.dds.ormap.internal.OrMapOperation;
 import dev.thalweg.undo.UndoOutcome.Reason;
 import java.util.HashMap;
 import java.util.List;

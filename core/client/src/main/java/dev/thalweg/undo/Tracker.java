@@ -1,9 +1,9 @@
 package dev.thalweg.undo;
 
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.OperationObserver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.CurrentEdit;
+import dev.thalweg.dds.internal.OperationObserver;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.WithdrawalObserver;
 import java.util.ArrayDeque;

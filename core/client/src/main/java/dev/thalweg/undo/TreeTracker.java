@@ -1,7 +1,7 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.OperationObserver;
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.OperationObserver;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeCommit;
 import dev.thalweg.dds.tree.TreeEvent;

@@ -2,10 +2,10 @@ package dev.thalweg.undo;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.Listeners;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.OrMapMode;

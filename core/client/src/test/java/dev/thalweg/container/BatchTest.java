@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.RecentBatches;
 import dev.thalweg.dds.map.MapEvent;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackOptions;
+import dev.thalweg.loopback.internal.LoopbackOptions;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.sequencing.SequencerLimits;
+import dev.thalweg.sequencing.internal.SequencerLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

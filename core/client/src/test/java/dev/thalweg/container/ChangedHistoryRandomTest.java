@@ -3,9 +3,11 @@ package dev.thalweg.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.DocumentMetadata;
 import dev.thalweg.fakes.RecordedOutcome;
-import dev.thalweg.loopback.LoopbackBackup;
-import dev.thalweg.loopback.LoopbackIds;
+import dev.thalweg.loopback.internal.LoopbackBackup;
+import dev.thalweg.loopback.internal.LoopbackIds;
 import dev.thalweg.protocol.Client;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -9,7 +9,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.schema.DataTypes;
+import dev.thalweg.schema.internal.DataTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackIds;
+import dev.thalweg.loopback.internal.LoopbackIds;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Nack;

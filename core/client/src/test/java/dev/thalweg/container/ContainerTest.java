@@ -9,7 +9,7 @@ import dev.thalweg.dds.map.MapEvent;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackLink;
+import dev.thalweg.loopback.internal.LoopbackLink;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.ArrayList;

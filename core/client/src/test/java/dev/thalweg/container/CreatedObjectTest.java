@@ -14,7 +14,7 @@ import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.dds.tree.internal.TreeKernel;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.schema.DataTypes;
+import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.HashMap;
 import java.util.List;

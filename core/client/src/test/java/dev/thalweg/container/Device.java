@@ -2,12 +2,14 @@ package dev.thalweg.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.container.internal.NamedDocuments;
+import dev.thalweg.container.internal.device.StoredContainer;
 import dev.thalweg.driver.DocumentService;
-import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.fakes.RecordedOutcome;
-import dev.thalweg.loopback.LoopbackLink;
+import dev.thalweg.loopback.internal.LoopbackLink;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;

@@ -6,7 +6,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackLink;
+import dev.thalweg.loopback.internal.LoopbackLink;
 import dev.thalweg.protocol.Scopes;
 import java.util.List;
 import org.junit.jupiter.api.Test;

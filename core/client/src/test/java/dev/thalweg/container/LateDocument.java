@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The document of {@link LateEditsRandomTest} as nested objects. A value is a string, and a text is an array of words.
+ * The document of {@code LateEditsRandomTest} as nested objects. A value is a string, and a text is an array of words.
  *
  * <pre>
  * pages    by id: title, text, an optional detail with id and note, pages

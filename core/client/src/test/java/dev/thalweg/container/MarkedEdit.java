@@ -22,7 +22,7 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.dds.twophaseset.SharedTwoPhaseSet;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.schema.DataTypes;
+import dev.thalweg.schema.internal.DataTypes;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;

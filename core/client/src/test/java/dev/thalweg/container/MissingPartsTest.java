@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
@@ -13,8 +14,8 @@ import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.internal.Rejections;
-import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.List;

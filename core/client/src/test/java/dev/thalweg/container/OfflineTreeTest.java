@@ -3,6 +3,7 @@ package dev.thalweg.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.tree.FieldSchema;

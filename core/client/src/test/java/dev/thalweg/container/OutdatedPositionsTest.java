@@ -20,7 +20,7 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeHistory;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackLink;
+import dev.thalweg.loopback.internal.LoopbackLink;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeHistory;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.schema.DataTypes;
+import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.undo.UndoOutcome;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;

@@ -2,18 +2,18 @@ package dev.thalweg.container;
 
 import dev.thalweg.dds.ChannelAttributes;
 import dev.thalweg.dds.ChannelEvent;
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.Kernel;
-import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.Kernel;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.SummaryBuilder;
 import java.util.ArrayList;
 import java.util.List;
 

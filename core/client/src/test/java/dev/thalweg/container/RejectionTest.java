@@ -20,7 +20,7 @@ import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.internal.Rejections;
-import dev.thalweg.schema.DataTypes;
+import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.List;
 import org.junit.jupiter.api.Test;

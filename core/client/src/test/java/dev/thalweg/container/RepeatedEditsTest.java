@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.RecentBatches;
+import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.StoredOperation;
+import dev.thalweg.container.internal.device.StoredBatch;
+import dev.thalweg.container.internal.device.StoredBatches;
+import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.map.SharedMap;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.IntervalCollection;
 import dev.thalweg.dds.string.Segment;

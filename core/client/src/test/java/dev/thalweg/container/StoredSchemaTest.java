@@ -6,7 +6,7 @@ import dev.thalweg.container.Device.Program;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackBackup;
+import dev.thalweg.loopback.internal.LoopbackBackup;
 import dev.thalweg.platform.Failure;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import dev.thalweg.dds.claims.ClaimOutcome;
 import dev.thalweg.dds.claims.SharedClaims;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackLink;
+import dev.thalweg.loopback.internal.LoopbackLink;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,10 +1,11 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.device.TabWork;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.loopback.LoopbackLink;
+import dev.thalweg.loopback.internal.LoopbackLink;
 import dev.thalweg.platform.Outcome;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Device.Program;
+import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.Side;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackIds;
+import dev.thalweg.loopback.internal.LoopbackIds;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.schema.DataTypes;
+import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.List;

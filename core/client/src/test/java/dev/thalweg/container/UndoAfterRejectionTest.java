@@ -22,7 +22,7 @@ import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.schema.DataTypes;
+import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.thalweg.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.dds.OperationObserver;
+import dev.thalweg.dds.internal.OperationObserver;
 import dev.thalweg.dds.internal.WithdrawalObserver;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;

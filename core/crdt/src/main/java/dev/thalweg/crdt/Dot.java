@@ -1,5 +1,6 @@
 package dev.thalweg.crdt;
 
+import dev.thalweg.crdt.internal.Replicas;
 import org.jspecify.annotations.Nullable;
 
 /** The unique id of a change: the n-th change of a replica. No two changes may have the same dot. */

@@ -1,5 +1,6 @@
 package dev.thalweg.crdt;
 
+import dev.thalweg.crdt.internal.Replicas;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNumber;

@@ -1,10 +1,10 @@
 package dev.thalweg.crdt;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.lz4.PackedJson;
+import dev.thalweg.lz4.internal.PackedJson;
 
 /**
  * A join-semilattice, the basis of a state-based CRDT: its states have a partial order in which any two have a least

@@ -3,7 +3,7 @@ package dev.thalweg.crdt;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.lz4.PackedJson;
+import dev.thalweg.lz4.internal.PackedJson;
 import java.util.Arrays;
 
 /**

@@ -1,5 +1,6 @@
 package dev.thalweg.crdt;
 
+import dev.thalweg.crdt.internal.Replicas;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The timestamp of a write, created by a hybrid logical clock: later than everything the writer had seen, and close to
- * its time. The caller chooses the unit of time: a {@link HybridClock} uses milliseconds, documents of a service use
+ * its time. The caller chooses the unit of time: a {@code HybridClock} uses milliseconds, documents of a service use
  * sequence numbers.
  *
  * @param time    an integer from 0 to 2^53 - 1

@@ -3,6 +3,7 @@ package dev.thalweg.crdt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.crdt.internal.HybridClock;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;

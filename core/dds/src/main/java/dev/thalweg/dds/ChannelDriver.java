@@ -1,9 +1,14 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.ChannelHost;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.Effects;
+import dev.thalweg.dds.internal.Kernel;
+import dev.thalweg.dds.internal.OperationContext;
+import dev.thalweg.dds.internal.OperationObserver;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.Restores;

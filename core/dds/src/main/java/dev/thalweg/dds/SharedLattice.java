@@ -1,5 +1,7 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.LatticeKernel;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.List;

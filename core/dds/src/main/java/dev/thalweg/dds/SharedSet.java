@@ -2,6 +2,8 @@ package dev.thalweg.dds;
 
 import dev.thalweg.crdt.Elements;
 import dev.thalweg.crdt.Lattice;
+import dev.thalweg.dds.internal.ElementOperation;
+import dev.thalweg.dds.internal.SetKernel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

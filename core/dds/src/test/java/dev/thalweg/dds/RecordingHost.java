@@ -1,5 +1,8 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.ChannelHost;
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.thalweg.byzantine;
 
-import dev.thalweg.bytes.Hex;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;

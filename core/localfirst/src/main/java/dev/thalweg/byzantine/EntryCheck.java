@@ -1,9 +1,9 @@
 package dev.thalweg.byzantine;
 
-import dev.thalweg.bytes.Hex;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.byzantine.Alert.Kind;
-import dev.thalweg.json.CanonicalJson;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.thalweg.byzantine;
 
-import dev.thalweg.bytes.Hex;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.eventgraph.EventGraph;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.thalweg.byzantine;
 
-import dev.thalweg.bytes.Sha256;
+import dev.thalweg.bytes.internal.Sha256;
 
 /** Computes SHA-256, for example with a faster implementation of the platform. */
 @FunctionalInterface

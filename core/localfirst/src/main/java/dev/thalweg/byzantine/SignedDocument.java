@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A document whose events are distributed as signed entries. Implemented by {@link SignedTables} and
+ * A document whose events are distributed as signed entries. Implemented by {@code SignedTables} and
  * {@link SignedText}.
  */
 public interface SignedDocument {

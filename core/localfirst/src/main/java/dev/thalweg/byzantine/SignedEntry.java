@@ -1,9 +1,9 @@
 package dev.thalweg.byzantine;
 
-import dev.thalweg.bytes.Hex;
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.json.CanonicalJson;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.internal.CanonicalJson;
 
 /**
  * Consecutive events of one author, signed: the unit of replication of a {@link SignedReplica}.

@@ -1,12 +1,12 @@
 package dev.thalweg.byzantine;
 
-import dev.thalweg.bytes.Hex;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.byzantine.Alert.Kind;
 import dev.thalweg.byzantine.EntryGraph.Node;
 import dev.thalweg.eventgraph.EventId;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.util.ArrayDeque;

@@ -1,5 +1,6 @@
 package dev.thalweg.byzantine;
 
+import dev.thalweg.byzantine.internal.EntryParts;
 import dev.thalweg.eventgraph.Affinity;
 import dev.thalweg.eventgraph.EventGraph;
 import dev.thalweg.eventgraph.EventId;

@@ -1,9 +1,9 @@
 package dev.thalweg.ephemeral;
 
-import dev.thalweg.json.JsonDepth;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.JsonDepth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;

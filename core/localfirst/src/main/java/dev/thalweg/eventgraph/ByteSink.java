@@ -1,6 +1,6 @@
 package dev.thalweg.eventgraph;
 
-import dev.thalweg.bytes.Ascii;
+import dev.thalweg.bytes.internal.Ascii;
 import java.util.Arrays;
 import java.util.zip.CRC32;
 

@@ -2,7 +2,7 @@ package dev.thalweg.eventgraph;
 
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.lz4.Lz4Block;
+import dev.thalweg.lz4.internal.Lz4Block;
 
 /** Reads and writes blocks of bytes and texts, compressed with LZ4 if that saves space. */
 final class CompressedBlock {

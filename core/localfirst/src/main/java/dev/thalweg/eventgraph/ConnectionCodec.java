@@ -1,6 +1,7 @@
 package dev.thalweg.eventgraph;
 
 import dev.thalweg.eventgraph.internal.FrameCodec;
+import dev.thalweg.eventgraph.internal.Nesting;
 import dev.thalweg.eventgraph.internal.SyncFrame;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.Nesting;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.ProtocolException;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.TableJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -10,7 +11,7 @@ import java.util.List;
 
 /**
  * Consecutive events of one agent, each the only parent of the next, in the JSON format in which replicas exchange
- * events of any kind of document. The format is that of mizchi/converge; {@link TableJson}, {@link TextJson} and
+ * events of any kind of document. The format is that of mizchi/converge; {@link TableJson}, {@code TextJson} and
  * {@code ListJson} describe the operations.
  *
  * @param first the id of the first event; the others follow in sequence

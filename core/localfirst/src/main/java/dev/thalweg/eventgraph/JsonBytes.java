@@ -1,6 +1,7 @@
 package dev.thalweg.eventgraph;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.eventgraph.internal.Nesting;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonCasts;

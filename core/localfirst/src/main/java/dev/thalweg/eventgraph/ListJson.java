@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The JSON format of list events and changes. Runs have the format of {@link TableJson} with operations of lists;
- * {@link TableJson#known} writes version vectors.
+ * The JSON format of list events and changes. Runs have the format of {@code TableJson} with operations of lists;
+ * {@code TableJson.known} writes version vectors.
  */
 final class ListJson {
     private ListJson() {}

@@ -1,5 +1,7 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.EventIdJson;
+import dev.thalweg.eventgraph.internal.Nesting;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.TextJson;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.thalweg.sync;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
@@ -11,6 +11,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.sync.internal.PersistedDocument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package dev.thalweg.sync;
 
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.internal.PrefixVector;
+import dev.thalweg.sync.internal.VersionVectors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -39,7 +39,7 @@ public final class HubMember {
     /**
      * Processes a message from the subscriber with presence entries of its own.
      *
-     * @param text the message, as {@link HubMessages#update} writes it
+     * @param text the message, as {@code HubMessages.update} writes it
      * @param now the current time, in the unit of the entries' timestamps
      * @throws ProtocolException if the message is invalid or exceeds a limit; nothing has changed then
      */

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.sync.internal.VersionVectors;
 import java.util.List;
 import java.util.function.IntFunction;
 

@@ -7,6 +7,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.sync.internal.GraphReplica;
+import dev.thalweg.sync.internal.SyncJson;
+import dev.thalweg.sync.internal.VersionVectors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -9,6 +9,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.sync.internal.Frames;
 import dev.thalweg.sync.internal.Replica;
+import dev.thalweg.sync.internal.VersionVectors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package dev.thalweg.sync;
 
 import dev.thalweg.ephemeral.EphemeralEntry;
-import dev.thalweg.ephemeral.EphemeralJson;
 import dev.thalweg.ephemeral.EphemeralState;
+import dev.thalweg.ephemeral.internal.EphemeralJson;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.RawJson;
 import java.util.Collection;

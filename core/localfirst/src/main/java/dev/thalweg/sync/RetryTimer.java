@@ -1,10 +1,10 @@
 package dev.thalweg.sync;
 
-import dev.thalweg.platform.Backoff;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /** Schedules the retries of one task with exponential backoff. */

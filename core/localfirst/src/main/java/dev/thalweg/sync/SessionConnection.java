@@ -1,7 +1,7 @@
 package dev.thalweg.sync;
 
-import dev.thalweg.bytes.Percent;
-import dev.thalweg.driver.Tokens;
+import dev.thalweg.bytes.internal.Percent;
+import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonObject;
@@ -11,7 +11,9 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
-import dev.thalweg.platform.RetryPolicy;
+import dev.thalweg.platform.internal.RetryPolicy;
+import dev.thalweg.sync.internal.HubMessages;
+import dev.thalweg.sync.internal.SessionTokens;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

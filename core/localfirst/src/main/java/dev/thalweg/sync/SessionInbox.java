@@ -6,6 +6,7 @@ import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.sync.internal.HubMessages;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;

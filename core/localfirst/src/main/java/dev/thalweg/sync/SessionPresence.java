@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.sync.internal.HubMessages;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -11,6 +11,8 @@ import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.sync.internal.LogOffsets;
+import dev.thalweg.sync.internal.SignedRuns;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

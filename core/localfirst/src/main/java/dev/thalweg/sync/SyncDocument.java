@@ -5,6 +5,7 @@ import dev.thalweg.eventgraph.EventDocument;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.Merged;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.sync.internal.EventReplica;
 import java.util.List;
 import java.util.Map;
 

@@ -14,8 +14,12 @@ import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.replication.internal.SharedJournal;
 import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.PersistedDocument;
 import dev.thalweg.sync.internal.PushObserver;
 import dev.thalweg.sync.internal.SocketJoin;
+import dev.thalweg.sync.internal.SyncJournal;
+import dev.thalweg.sync.internal.SyncJson;
+import dev.thalweg.sync.internal.VersionVectors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -516,7 +520,7 @@ public final class SyncHub implements SyncTransport {
         /**
          * Called for each message.
          *
-         * @param text one of {@link HubMessages}
+         * @param text one of {@code HubMessages}
          */
         void told(String text);
 

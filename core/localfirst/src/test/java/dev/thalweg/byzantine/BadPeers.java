@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
+import dev.thalweg.byzantine.internal.SignedTables;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;

@@ -3,9 +3,10 @@ package dev.thalweg.byzantine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
+import dev.thalweg.byzantine.internal.EntryJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;

@@ -1,8 +1,8 @@
 package dev.thalweg.byzantine;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.platform.Outcome;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -7,9 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.thalweg.bytes.Hex;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.byzantine.Alert.Kind;
 import dev.thalweg.byzantine.Delivery.Status;
+import dev.thalweg.byzantine.internal.SignedTables;
 import dev.thalweg.eventgraph.Expand;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.eventgraph.TableDocument;

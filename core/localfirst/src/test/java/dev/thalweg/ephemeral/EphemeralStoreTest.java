@@ -3,6 +3,8 @@ package dev.thalweg.ephemeral;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.ephemeral.internal.EphemeralJson;
+import dev.thalweg.ephemeral.internal.EphemeralOutbox;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.List;

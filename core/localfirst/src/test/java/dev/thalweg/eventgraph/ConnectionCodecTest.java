@@ -9,7 +9,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.sync.SyncJson;
+import dev.thalweg.sync.internal.SyncJson;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;

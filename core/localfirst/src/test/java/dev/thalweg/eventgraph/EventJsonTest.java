@@ -3,6 +3,8 @@ package dev.thalweg.eventgraph;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.eventgraph.internal.TableJson;
+import dev.thalweg.eventgraph.internal.TextJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;

@@ -14,6 +14,7 @@ import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.sync.internal.HubMessages;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

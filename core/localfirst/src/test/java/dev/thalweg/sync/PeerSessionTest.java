@@ -24,6 +24,7 @@ import dev.thalweg.sync.internal.PeerTopology;
 import dev.thalweg.sync.internal.PlainTextEditor;
 import dev.thalweg.sync.internal.SignedContents;
 import dev.thalweg.sync.internal.SigningSuite;
+import dev.thalweg.sync.internal.SyncJson;
 import dev.thalweg.sync.internal.TableEditor;
 import dev.thalweg.sync.internal.TableReplica;
 import dev.thalweg.sync.internal.TextReplica;

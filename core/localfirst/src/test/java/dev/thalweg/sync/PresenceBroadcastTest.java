@@ -11,6 +11,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.HubMessages;
 import dev.thalweg.sync.internal.SocketJoin;
 import java.util.ArrayList;
 import java.util.List;

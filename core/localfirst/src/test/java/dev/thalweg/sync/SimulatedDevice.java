@@ -2,8 +2,8 @@ package dev.thalweg.sync;
 
 import dev.thalweg.bytes.Base64;
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.ephemeral.EphemeralChange;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.RichChange;

@@ -1,6 +1,6 @@
 package dev.thalweg.sync;
 
-import dev.thalweg.driver.Tokens;
+import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.ephemeral.EphemeralLimits;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.fakes.RecordedOutcome;
@@ -16,13 +16,15 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
-import dev.thalweg.platform.Timeouts;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.Timeouts;
 import dev.thalweg.platform.internal.WakeUps;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.sync.internal.Heartbeat;
 import dev.thalweg.sync.internal.HubConnection;
 import dev.thalweg.sync.internal.SocketJoin;
+import dev.thalweg.sync.internal.SyncJson;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

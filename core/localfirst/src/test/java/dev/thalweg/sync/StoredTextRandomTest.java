@@ -12,6 +12,7 @@ import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.replication.internal.LogRecord;
 import dev.thalweg.sync.SimulatedDevice.Tab;
+import dev.thalweg.sync.internal.SyncJournal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;

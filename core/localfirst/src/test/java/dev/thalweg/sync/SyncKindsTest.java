@@ -22,6 +22,8 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.sync.internal.HubMessages;
+import dev.thalweg.sync.internal.SyncJson;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

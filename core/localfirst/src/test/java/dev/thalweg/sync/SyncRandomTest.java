@@ -6,6 +6,7 @@ import dev.thalweg.ephemeral.EphemeralLimits;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.sync.internal.SyncBridge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -14,7 +14,7 @@ import dev.thalweg.eventgraph.TextChange;
 import dev.thalweg.eventgraph.TextCursor;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.eventgraph.TextHistory;
-import dev.thalweg.eventgraph.TextJson;
+import dev.thalweg.eventgraph.internal.TextJson;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;

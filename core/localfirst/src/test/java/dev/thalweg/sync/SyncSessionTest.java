@@ -20,6 +20,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.sync.internal.HttpSyncTransport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.driver.RestClient.Authorization;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.Blobs;
 import java.util.function.Consumer;
 
 /** Uploads and downloads the attachments of a document: as bytes if the service can do that, and else as JSON. */

@@ -1,7 +1,7 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Percent;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.driver.RestClient.Authorization;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -13,8 +13,8 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.Blobs;
 import dev.thalweg.storage.internal.PackedSummary;
 import java.util.ArrayList;
 import java.util.HashMap;

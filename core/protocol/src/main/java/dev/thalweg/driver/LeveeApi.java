@@ -1,10 +1,11 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Percent;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Percent;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.driver.RestClient.Authorization;
+import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonReader;
@@ -15,9 +16,9 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.Blobs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,10 @@
 package dev.thalweg.driver;
 
+import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.RetryPolicy;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;

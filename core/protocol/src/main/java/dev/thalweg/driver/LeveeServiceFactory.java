@@ -1,5 +1,6 @@
 package dev.thalweg.driver;
 
+import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;

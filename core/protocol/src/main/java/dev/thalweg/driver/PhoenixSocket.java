@@ -10,7 +10,7 @@ import dev.thalweg.json.RawJson;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
-import dev.thalweg.wire.ClientFrames;
+import dev.thalweg.wire.internal.ClientFrames;
 import org.jspecify.annotations.Nullable;
 
 /**

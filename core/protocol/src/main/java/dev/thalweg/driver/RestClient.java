@@ -2,6 +2,7 @@ package dev.thalweg.driver;
 
 import dev.thalweg.bytes.Base64;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonValue;
@@ -9,8 +10,8 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.internal.BinaryHttp;
+import dev.thalweg.platform.internal.RetryPolicy;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;

@@ -1,6 +1,6 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 
 /**
  * The addresses of an ordering service and the tenant. Trailing slashes of URLs are removed.

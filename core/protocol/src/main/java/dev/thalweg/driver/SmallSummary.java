@@ -1,12 +1,12 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.storage.GitJson;
 import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.WholeSummary;
+import dev.thalweg.storage.internal.GitJson;
+import dev.thalweg.storage.internal.WholeSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,8 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.driver.RestClient.Authorization;
+import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonReader;

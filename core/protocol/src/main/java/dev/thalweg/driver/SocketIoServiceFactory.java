@@ -1,7 +1,8 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.driver.RestClient.Authorization;
+import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -14,8 +15,8 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.WholeSummary;
 import dev.thalweg.storage.internal.CopiedSummary;
+import dev.thalweg.storage.internal.WholeSummary;
 import org.jspecify.annotations.Nullable;
 
 /**

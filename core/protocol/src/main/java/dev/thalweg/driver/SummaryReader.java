@@ -1,6 +1,6 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;

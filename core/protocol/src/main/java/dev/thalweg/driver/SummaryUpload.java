@@ -1,10 +1,10 @@
 package dev.thalweg.driver;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.Blobs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.internal.ConnectRequest;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,7 @@
 package dev.thalweg.storage;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.storage.internal.Blobs;
 import org.jspecify.annotations.Nullable;
 
 /** A git blob: an immutable byte sequence. */

@@ -1,8 +1,8 @@
 package dev.thalweg.storage;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha1;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha1;
 import dev.thalweg.json.ProtocolException;
 
 /**

@@ -1,7 +1,7 @@
 package dev.thalweg.storage;
 
-import dev.thalweg.bytes.Hex;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.Client;
+import dev.thalweg.storage.internal.SummaryBuilder;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,6 +2,7 @@ package dev.thalweg.storage;
 
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.storage.internal.Blobs;
 import dev.thalweg.storage.internal.SmallFolder;
 import java.util.Collections;
 import java.util.LinkedHashMap;

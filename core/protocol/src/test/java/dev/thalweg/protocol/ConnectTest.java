@@ -8,6 +8,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
+import dev.thalweg.protocol.internal.ConnectError;
+import dev.thalweg.protocol.internal.ConnectRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

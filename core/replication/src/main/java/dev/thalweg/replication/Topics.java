@@ -2,6 +2,7 @@ package dev.thalweg.replication;
 
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.replication.internal.Subscribers;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;

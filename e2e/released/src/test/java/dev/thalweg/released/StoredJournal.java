@@ -1,7 +1,7 @@
 package dev.thalweg.released;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.crdt.ORSet;
 import dev.thalweg.journals.SqlJournal;
 import dev.thalweg.json.JsonArray;

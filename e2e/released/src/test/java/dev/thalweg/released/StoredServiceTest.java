@@ -2,9 +2,9 @@ package dev.thalweg.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.jvm.journal.QueuedJournal;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;

@@ -30,7 +30,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.server.auth.TokenSigner;
+import dev.thalweg.server.auth.internal.TokenSigner;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

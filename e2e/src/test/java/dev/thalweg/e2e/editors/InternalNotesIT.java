@@ -30,7 +30,7 @@ import dev.thalweg.richtext.word.WordFiles;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.Tenants;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.thalweg.e2e.fluid;
 
-import static dev.thalweg.e2e.fluid.MixedContract.get;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.driver.ServiceEndpoint;
@@ -10,8 +9,8 @@ import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.session.internal.DocumentTask.OpenDocument;
-import dev.thalweg.server.session.internal.SummaryResult;
+import dev.thalweg.server.internal.session.DocumentTask.OpenDocument;
+import dev.thalweg.server.internal.session.SummaryResult;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;

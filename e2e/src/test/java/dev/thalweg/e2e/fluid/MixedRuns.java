@@ -1,6 +1,5 @@
 package dev.thalweg.e2e.fluid;
 
-import static dev.thalweg.e2e.fluid.MixedContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.e2e.fluid.MixedRun.Result;
@@ -9,7 +8,7 @@ import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

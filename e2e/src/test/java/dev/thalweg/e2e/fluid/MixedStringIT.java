@@ -1,6 +1,5 @@
 package dev.thalweg.e2e.fluid;
 
-import static dev.thalweg.e2e.fluid.MixedContract.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.string.SharedString;
@@ -14,8 +13,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
-import java.util.Random;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -3,7 +3,7 @@ package dev.thalweg.e2e.fluid;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 

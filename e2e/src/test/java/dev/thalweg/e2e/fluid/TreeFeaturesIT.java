@@ -24,7 +24,7 @@ import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.process.ChildProcess;

@@ -19,7 +19,7 @@ class AffectedTestsTest {
 
     @Test
     void aSourceSelectsTheTestsOfItsPackageAndTheRulesOfItsModule() throws Exception {
-        assertThat(testsOf("core/dds/src/main/java/dev/thalweg/dds/map/MapKernel.java"))
+        assertThat(testsOf("core/dds/src/main/java/dev/thalweg/dds/map/internal/MapKernel.java"))
                 .contains("SharedMapTest", "CoreRulesTest").doesNotContain("SharedStringRandomTest");
     }
 

@@ -9,7 +9,7 @@ import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import dev.thalweg.testkit.process.ReleasedManual;

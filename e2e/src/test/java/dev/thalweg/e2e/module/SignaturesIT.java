@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.byzantine.ByzantineLimits;
 import dev.thalweg.byzantine.Delivery;
-import dev.thalweg.byzantine.EntryJson;
 import dev.thalweg.byzantine.SignedEntry;
 import dev.thalweg.byzantine.SignedHeader;
 import dev.thalweg.byzantine.SignedReplica;
 import dev.thalweg.byzantine.SignedText;
+import dev.thalweg.byzantine.internal.EntryJson;
 import dev.thalweg.e2e.support.BrowserProgram;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.json.JsonArray;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Page;
-import dev.thalweg.driver.InsecureTokens;
+import dev.thalweg.driver.internal.InsecureTokens;
 import dev.thalweg.e2e.support.BrowserProgram;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.ephemeral.EphemeralChange;

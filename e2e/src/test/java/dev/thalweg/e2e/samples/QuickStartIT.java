@@ -10,7 +10,7 @@ import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.net.URI;
 import java.net.http.HttpClient;

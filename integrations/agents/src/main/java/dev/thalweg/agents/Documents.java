@@ -1,7 +1,7 @@
 package dev.thalweg.agents;
 
 import dev.thalweg.agents.AgentTool.Access;
-import dev.thalweg.driver.DocumentUrl;
+import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;

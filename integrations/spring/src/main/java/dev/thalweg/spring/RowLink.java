@@ -1,9 +1,9 @@
 package dev.thalweg.spring;
 
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.spring.internal.rows.HtmlText;
 import dev.thalweg.spring.internal.rows.LinkDefinition;
-import dev.thalweg.spring.internal.rows.PlainText;
+import dev.thalweg.spring.internal.rows.text.HtmlText;
+import dev.thalweg.spring.internal.rows.text.PlainText;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.thalweg.jvm.comments;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.dds.Handle;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

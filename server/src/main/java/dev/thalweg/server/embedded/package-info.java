@@ -1,7 +1,4 @@
-/**
- * Access to service documents for programs in the process of the service, without sockets and tokens. Start with
- * {@link dev.thalweg.server.ThalwegServer#access}.
- */
+/** What a client in the process of the service may do. See {@link dev.thalweg.server.ThalwegServer#access}. */
 @NullMarked
 package dev.thalweg.server.embedded;
 

@@ -1,7 +1,6 @@
 /**
- * The network interface of the service, on Vert.x: WebSockets, REST routes and pages. Start with
- * {@link dev.thalweg.server.http.Listener}. Connections run on event loops, which must not block; classes that block
- * say so.
+ * Routes that a program adds to the service: {@link dev.thalweg.server.http.Endpoint} for JSON, and {@link
+ * dev.thalweg.server.http.HttpEndpoint} for any request.
  */
 @NullMarked
 package dev.thalweg.server.http;

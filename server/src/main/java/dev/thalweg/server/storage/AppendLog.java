@@ -1,6 +1,7 @@
 package dev.thalweg.server.storage;
 
 import dev.thalweg.server.storage.StoreWrite.Append;
+import dev.thalweg.server.storage.internal.PrivateFolder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

@@ -8,6 +8,7 @@ import dev.thalweg.server.storage.internal.FolderLock;
 import dev.thalweg.server.storage.internal.LogRange;
 import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.ObjectRow;
+import dev.thalweg.server.storage.internal.PrivateFolder;
 import dev.thalweg.server.storage.internal.ReadOnlySqlite;
 import dev.thalweg.server.storage.internal.RefChange;
 import dev.thalweg.server.storage.internal.Segment;

@@ -1,10 +1,11 @@
 package dev.thalweg.server.storage;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.ProtocolState;
-import dev.thalweg.storage.SummaryStore;
+import dev.thalweg.storage.internal.SummaryStore;
 import org.jspecify.annotations.Nullable;
 
 /**

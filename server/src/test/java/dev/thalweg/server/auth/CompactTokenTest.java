@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.CompactToken;
 import dev.thalweg.protocol.internal.TokenRules;
+import dev.thalweg.server.auth.internal.TokenCheck;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

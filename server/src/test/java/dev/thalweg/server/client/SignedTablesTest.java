@@ -16,7 +16,7 @@ import dev.thalweg.schema.Field;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;

@@ -20,7 +20,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.sync.SyncDocument;
 import dev.thalweg.sync.SyncLimits;
 import dev.thalweg.sync.SyncSession;

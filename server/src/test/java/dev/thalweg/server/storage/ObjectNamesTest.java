@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.lz4.Lz4Frame;
+import dev.thalweg.lz4.internal.Lz4Frame;
 import dev.thalweg.server.storage.internal.ObjectNames;
 import dev.thalweg.storage.GitBlob;
 import java.util.Base64;

@@ -25,7 +25,7 @@ import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.AttachmentStore;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
-import dev.thalweg.service.retention.ServiceSummaries;
+import dev.thalweg.service.internal.retention.ServiceSummaries;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
-import dev.thalweg.server.session.internal.RejectionLog;
+import dev.thalweg.server.internal.session.RejectionLog;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.List;
 

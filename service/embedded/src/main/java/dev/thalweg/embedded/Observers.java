@@ -8,7 +8,7 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.auth.TokenError;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.service.retention.Deleted;
+import dev.thalweg.service.internal.retention.Deleted;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

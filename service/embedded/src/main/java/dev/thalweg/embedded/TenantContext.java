@@ -8,7 +8,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.FollowedStream;
-import dev.thalweg.server.http.internal.rest.AuditLog;
+import dev.thalweg.server.internal.http.rest.AuditLog;
 import dev.thalweg.server.storage.StoreException;
 import java.io.IOException;
 import java.util.function.Supplier;

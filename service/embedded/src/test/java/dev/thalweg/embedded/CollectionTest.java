@@ -23,7 +23,7 @@ import dev.thalweg.schema.TypedTree;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
-import dev.thalweg.storage.Blobs;
+import dev.thalweg.storage.internal.Blobs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -27,7 +27,7 @@ import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerException;
-import dev.thalweg.sync.SyncJson;
+import dev.thalweg.sync.internal.SyncJson;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

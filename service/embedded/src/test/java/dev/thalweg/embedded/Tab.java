@@ -1,7 +1,7 @@
 package dev.thalweg.embedded;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.StoredContainer;
+import dev.thalweg.container.internal.device.StoredContainer;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;

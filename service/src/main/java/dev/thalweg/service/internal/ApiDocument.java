@@ -1,12 +1,12 @@
 package dev.thalweg.service.internal;
 
-import static dev.thalweg.server.http.internal.route.Permission.ANYONE;
+import static dev.thalweg.server.internal.http.route.Permission.ANYONE;
 
 import dev.thalweg.server.http.HttpEndpoint;
-import dev.thalweg.server.http.internal.route.DeclaredRoutes;
-import dev.thalweg.server.http.internal.route.Match;
-import dev.thalweg.server.http.internal.route.Route;
-import dev.thalweg.server.http.internal.route.RouteTable;
+import dev.thalweg.server.internal.http.route.DeclaredRoutes;
+import dev.thalweg.server.internal.http.route.Match;
+import dev.thalweg.server.internal.http.route.Route;
+import dev.thalweg.server.internal.http.route.RouteTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.server.http.internal.route.SocketPath;
+import dev.thalweg.server.internal.http.route.SocketPath;
 import dev.thalweg.service.ServiceRoutes;
 import dev.thalweg.testkit.async.Futures;
 import java.io.IOException;

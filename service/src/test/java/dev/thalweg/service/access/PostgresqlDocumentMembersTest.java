@@ -1,6 +1,6 @@
 package dev.thalweg.service.access;
 
-import dev.thalweg.service.postgres.TestDatabase;
+import dev.thalweg.service.internal.postgres.TestDatabase;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 

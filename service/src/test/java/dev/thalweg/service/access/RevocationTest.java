@@ -3,14 +3,14 @@ package dev.thalweg.service.access;
 import static dev.thalweg.service.CommandResult.ends;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.driver.InsecureTokens;
+import dev.thalweg.driver.internal.InsecureTokens;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.service.access.Tenant.User;
-import dev.thalweg.service.postgres.PostgresSettings;
-import dev.thalweg.service.postgres.TestDatabase;
+import dev.thalweg.service.internal.postgres.PostgresSettings;
+import dev.thalweg.service.internal.postgres.TestDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

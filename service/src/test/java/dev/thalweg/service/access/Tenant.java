@@ -7,7 +7,7 @@ import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.jvm.SessionTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.service.accounts.Secrets;
+import dev.thalweg.service.internal.accounts.Secrets;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.embedded.StoredAttachments;
-import dev.thalweg.service.postgres.PostgresSettings;
-import dev.thalweg.service.postgres.RestartableServer;
-import dev.thalweg.service.postgres.TestDatabase;
+import dev.thalweg.service.internal.postgres.PostgresSettings;
+import dev.thalweg.service.internal.postgres.RestartableServer;
+import dev.thalweg.service.internal.postgres.TestDatabase;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.embedded.Tenant;
 import dev.thalweg.embedded.TenantQuota;
 import dev.thalweg.jvm.SharedDocument;
-import dev.thalweg.service.postgres.TestDatabase;
+import dev.thalweg.service.internal.postgres.TestDatabase;
 import dev.thalweg.storage.GitBlob;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -26,7 +26,7 @@ import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.embedded.DocumentAccess;
-import dev.thalweg.server.session.internal.Replicas;
+import dev.thalweg.server.internal.session.Replicas;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -1,6 +1,6 @@
 package dev.thalweg.service.simulation;
 
-import dev.thalweg.container.DocumentVersions;
+import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.history.internal.Replay;
 import dev.thalweg.json.JsonArray;
@@ -13,11 +13,11 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.restore.internal.Restorer;
-import dev.thalweg.server.http.internal.history.RestoreRequests;
-import dev.thalweg.server.http.internal.rest.Refusal;
+import dev.thalweg.server.internal.http.history.RestoreRequests;
+import dev.thalweg.server.internal.http.rest.Refusal;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.StoredLock;
-import dev.thalweg.service.retention.Cleaning;
+import dev.thalweg.service.internal.retention.Cleaning;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.ContainerRuntime;
+import dev.thalweg.container.internal.ContainerRuntime;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

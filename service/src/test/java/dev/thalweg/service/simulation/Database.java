@@ -2,9 +2,9 @@ package dev.thalweg.service.simulation;
 
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
-import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.storage.GitBlob;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,8 +1,8 @@
 package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.DocumentVersions;
-import dev.thalweg.container.OpenDraft;
+import dev.thalweg.container.internal.versions.DocumentVersions;
+import dev.thalweg.container.internal.versions.OpenDraft;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.util.ArrayList;

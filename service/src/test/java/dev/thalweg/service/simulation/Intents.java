@@ -2,8 +2,8 @@ package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
-import dev.thalweg.container.ContainerRuntime;
 import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.container.internal.ContainerRuntime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

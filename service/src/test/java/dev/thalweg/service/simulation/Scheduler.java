@@ -2,7 +2,7 @@ package dev.thalweg.service.simulation;
 
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
-import dev.thalweg.server.session.Loop;
+import dev.thalweg.server.internal.session.Loop;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.PriorityQueue;

@@ -1,12 +1,12 @@
 package dev.thalweg.service.simulation;
 
-import dev.thalweg.container.ContainerReplica;
-import dev.thalweg.container.internal.ReplicaProblem;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.ReplicaProblem;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.ResourceLimits;
-import dev.thalweg.server.session.internal.Replicas;
+import dev.thalweg.server.internal.session.Replicas;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;

@@ -5,7 +5,7 @@ import org.teavm.extension.spi.substitution.SubstitutionSink;
 
 /**
  * Replaces classes of {@code core} that browsers implement natively, and some of {@code java.util}, by smaller or
- * faster ones of {@code dev.thalweg.web.natives}. TeaVM loads this class as a service.
+ * faster ones of {@code dev.thalweg.web.internal.natives}. TeaVM loads this class as a service.
  */
 public final class Natives implements SubstitutionPolicy {
     /** Called by TeaVM. */
@@ -13,8 +13,8 @@ public final class Natives implements SubstitutionPolicy {
 
     @Override
     public void contribute(SubstitutionSink sink) {
-        sink.substitutePackage("dev.thalweg.bytes", "dev.thalweg.web.natives.bytes");
-        sink.substitutePackage("dev.thalweg.json", "dev.thalweg.web.natives.json");
-        sink.substitutePackage("java.util", "dev.thalweg.web.natives.util");
+        sink.substitutePackage("dev.thalweg.bytes", "dev.thalweg.web.internal.natives.bytes");
+        sink.substitutePackage("dev.thalweg.json", "dev.thalweg.web.internal.natives.json");
+        sink.substitutePackage("java.util", "dev.thalweg.web.internal.natives.util");
     }
 }

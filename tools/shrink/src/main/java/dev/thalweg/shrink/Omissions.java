@@ -16,7 +16,7 @@ public final class Omissions implements ClassHolderTransformer {
     @Override
     public void transformClass(ClassHolder type, ClassHolderTransformerContext context) {
         for (MethodHolder method : type.getMethods()) {
-            AnnotationReader omitted = method.getAnnotations().get("dev.thalweg.web.module.OmittedFrom");
+            AnnotationReader omitted = method.getAnnotations().get("dev.thalweg.web.module.internal.OmittedFrom");
             if (omitted != null && omitted.getValue("value").getJavaClass().isObject(context.getEntryPoint())) {
                 ProgramEmitter body = ProgramEmitter.create(method, context.getHierarchy());
                 if (method.getResultType().equals(ValueType.VOID)) {

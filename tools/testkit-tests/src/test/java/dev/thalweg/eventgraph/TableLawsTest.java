@@ -2,6 +2,7 @@ package dev.thalweg.eventgraph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.eventgraph.internal.TableJson;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;

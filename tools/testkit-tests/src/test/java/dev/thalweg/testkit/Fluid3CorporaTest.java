@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.thalweg.container.ChannelTypes;
-import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.driver.DocumentService.StoredSummary;
@@ -14,7 +14,7 @@ import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.schema.DataTypes;
+import dev.thalweg.schema.internal.DataTypes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

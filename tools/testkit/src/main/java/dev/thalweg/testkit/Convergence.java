@@ -1,10 +1,10 @@
 package dev.thalweg.testkit;
 
 import dev.thalweg.dds.SharedObject;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.storage.SummaryNode;
 import java.util.List;
 

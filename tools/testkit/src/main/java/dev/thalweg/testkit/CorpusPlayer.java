@@ -1,7 +1,7 @@
 package dev.thalweg.testkit;
 
-import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonCasts;

@@ -7,7 +7,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackLink;
+import dev.thalweg.loopback.internal.LoopbackLink;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

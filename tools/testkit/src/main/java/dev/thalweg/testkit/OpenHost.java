@@ -1,6 +1,6 @@
 package dev.thalweg.testkit;
 
-import dev.thalweg.dds.ChannelHost;
+import dev.thalweg.dds.internal.ChannelHost;
 
 /** The host of an attached channel that always accepts edits, in place of a container. */
 public abstract class OpenHost implements ChannelHost {

@@ -1,10 +1,10 @@
 package dev.thalweg.testkit;
 
 import dev.thalweg.dds.SharedObject;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.internal.CanonicalJson;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package dev.thalweg.testkit;
 
 import dev.thalweg.dds.ChannelEvent;
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.Roster;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

@@ -1,8 +1,7 @@
 package dev.thalweg.testkit;
 
-import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.tree.TreeSchema;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNull;
@@ -10,6 +9,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.testkit.TreeReplica.Sent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.thalweg.testkit;
 
-import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.Roster;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.FinalSpace;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

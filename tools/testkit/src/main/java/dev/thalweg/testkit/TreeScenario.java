@@ -1,7 +1,7 @@
 package dev.thalweg.testkit;
 
-import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.internal.FinalSpace;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.SharedTree;
@@ -9,11 +9,11 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeHistory;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.testkit.TreeReplica.Sent;
 import java.util.ArrayList;
 import java.util.List;

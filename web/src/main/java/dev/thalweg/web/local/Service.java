@@ -8,7 +8,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.sync.SyncSession;
 import dev.thalweg.web.platform.BrowserPlatform;
-import dev.thalweg.web.platform.SyncLink;
+import dev.thalweg.web.platform.internal.SyncLink;
 import dev.thalweg.web.rig.DemoTokens;
 import java.util.function.Consumer;
 

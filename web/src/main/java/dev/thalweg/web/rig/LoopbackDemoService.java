@@ -1,8 +1,8 @@
 package dev.thalweg.web.rig;
 
 import dev.thalweg.driver.ServiceFactory;
-import dev.thalweg.loopback.LoopbackOptions;
-import dev.thalweg.loopback.LoopbackService;
+import dev.thalweg.loopback.internal.LoopbackOptions;
+import dev.thalweg.loopback.internal.LoopbackService;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.web.link.ConditionedService;
 import dev.thalweg.web.link.Link;

@@ -7,7 +7,7 @@ import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.WholeSummary;
+import dev.thalweg.storage.internal.WholeSummary;
 import dev.thalweg.web.sheet.BoundPanel;
 import java.util.ArrayList;
 import java.util.List;

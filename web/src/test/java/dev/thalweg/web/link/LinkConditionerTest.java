@@ -2,8 +2,8 @@ package dev.thalweg.web.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.loopback.LoopbackIds;
-import dev.thalweg.loopback.LoopbackTimers;
+import dev.thalweg.loopback.internal.LoopbackIds;
+import dev.thalweg.loopback.internal.LoopbackTimers;
 import dev.thalweg.platform.TextSocket;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.SequencedMessage;

@@ -3,11 +3,11 @@ package dev.thalweg.web.rig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.driver.ServiceFactory;
-import dev.thalweg.loopback.LoopbackIds;
-import dev.thalweg.loopback.LoopbackLink;
-import dev.thalweg.loopback.LoopbackOptions;
-import dev.thalweg.loopback.LoopbackService;
-import dev.thalweg.loopback.LoopbackTimers;
+import dev.thalweg.loopback.internal.LoopbackIds;
+import dev.thalweg.loopback.internal.LoopbackLink;
+import dev.thalweg.loopback.internal.LoopbackOptions;
+import dev.thalweg.loopback.internal.LoopbackService;
+import dev.thalweg.loopback.internal.LoopbackTimers;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;

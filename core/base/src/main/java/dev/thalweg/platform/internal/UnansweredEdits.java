@@ -1,7 +1,6 @@
 package dev.thalweg.platform.internal;
 
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.platform.Timeouts;
 import dev.thalweg.platform.Timers;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package dev.thalweg.text.internal;
 
-import dev.thalweg.json.JsonDepth;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.internal.JsonDepth;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.platform.ThrowableCollector;
+import dev.thalweg.platform.internal.ThrowableCollector;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.TextUndo;

@@ -1,7 +1,7 @@
 package dev.thalweg.container.internal;
 
 import dev.thalweg.container.DeferredEdit;
-import dev.thalweg.dds.Listeners;
+import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.platform.Subscription;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.platform.ThrowableCollector;
+import dev.thalweg.platform.internal.ThrowableCollector;
 import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.List;

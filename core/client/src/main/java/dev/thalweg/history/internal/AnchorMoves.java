@@ -1,6 +1,6 @@
 package dev.thalweg.history.internal;
 
-import dev.thalweg.container.internal.ReplicaOperation;
+import dev.thalweg.container.internal.replica.ReplicaOperation;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;

@@ -1,12 +1,12 @@
 package dev.thalweg.history.internal;
 
 import dev.thalweg.container.ChannelTypes;
-import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.SimulatedEdit;
 import dev.thalweg.container.internal.EditTooLarge;
-import dev.thalweg.container.internal.ReplicaSource;
-import dev.thalweg.container.internal.ReplicaTooLarge;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.ReplicaSource;
+import dev.thalweg.container.internal.replica.ReplicaTooLarge;
+import dev.thalweg.container.internal.replica.SimulatedEdit;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;

@@ -1,7 +1,7 @@
 package dev.thalweg.history.internal;
 
-import dev.thalweg.container.ContainerReplica;
-import dev.thalweg.container.internal.ReplicaTooLarge;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.ReplicaTooLarge;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.restore.internal.Lineage;

@@ -1,12 +1,12 @@
 package dev.thalweg.history.internal;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.container.ContainerReplica;
-import dev.thalweg.container.SimulatedEdit;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.container.internal.EditTooLarge;
-import dev.thalweg.container.internal.ReplicaTooLarge;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.ReplicaTooLarge;
+import dev.thalweg.container.internal.replica.SimulatedEdit;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

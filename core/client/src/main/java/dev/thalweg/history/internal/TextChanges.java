@@ -1,7 +1,7 @@
 package dev.thalweg.history.internal;
 
-import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.Resolved;
+import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonArray;

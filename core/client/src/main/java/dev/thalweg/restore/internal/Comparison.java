@@ -1,7 +1,7 @@
 package dev.thalweg.restore.internal;
 
-import dev.thalweg.container.ContainerReplica;
-import dev.thalweg.container.SimulatedEdit;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.SimulatedEdit;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.Reason;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.ReplicaObserver;
-import dev.thalweg.container.internal.ReplicaOperation;
+import dev.thalweg.container.internal.replica.ReplicaObserver;
+import dev.thalweg.container.internal.replica.ReplicaOperation;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.tree.SharedTree;

@@ -1,8 +1,8 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.Resolved;
+import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.matrix.SharedMatrix;

@@ -1,7 +1,7 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.protocol.internal.Reason;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.ContainerParts;
-import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.SimulatedEdit;
 import dev.thalweg.container.internal.StoredComments;
+import dev.thalweg.container.internal.replica.ContainerParts;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.SimulatedEdit;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.cell.SharedCell;

@@ -2,12 +2,12 @@ package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.ReplicaBatch;
-import dev.thalweg.container.internal.ReplicaObserver;
-import dev.thalweg.container.internal.ReplicaOperation;
-import dev.thalweg.container.internal.ReplicaProblem;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.ReplicaBatch;
+import dev.thalweg.container.internal.replica.ReplicaObserver;
+import dev.thalweg.container.internal.replica.ReplicaOperation;
+import dev.thalweg.container.internal.replica.ReplicaProblem;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.sequence.internal.Sequence;

@@ -1,8 +1,8 @@
 package dev.thalweg.rules.internal;
 
-import dev.thalweg.container.ContainerReplica;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.ReplicaOperation;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.ReplicaOperation;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;

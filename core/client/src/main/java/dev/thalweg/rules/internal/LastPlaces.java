@@ -1,7 +1,7 @@
 package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.ContainerReplica;
+import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;

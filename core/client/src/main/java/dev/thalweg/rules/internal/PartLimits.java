@@ -1,8 +1,8 @@
 package dev.thalweg.rules.internal;
 
-import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.ReplicaBatch;
-import dev.thalweg.container.internal.ReplicaOperation;
+import dev.thalweg.container.internal.replica.Decision;
+import dev.thalweg.container.internal.replica.ReplicaBatch;
+import dev.thalweg.container.internal.replica.ReplicaOperation;
 import dev.thalweg.dds.sequence.internal.Inspector;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.protocol.Client;

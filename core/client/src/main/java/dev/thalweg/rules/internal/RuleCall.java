@@ -1,7 +1,7 @@
 package dev.thalweg.rules.internal;
 
-import dev.thalweg.container.ContainerReplica;
-import dev.thalweg.container.internal.ReplicaBatch;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.protocol.internal.Authorities;

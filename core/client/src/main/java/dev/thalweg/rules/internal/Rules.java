@@ -1,11 +1,11 @@
 package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.ChannelTypes;
-import dev.thalweg.container.ContainerReplica;
-import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.ReplicaBatch;
-import dev.thalweg.container.internal.ReplicaSource;
-import dev.thalweg.container.internal.ReplicaTooLarge;
+import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.Decision;
+import dev.thalweg.container.internal.replica.ReplicaBatch;
+import dev.thalweg.container.internal.replica.ReplicaSource;
+import dev.thalweg.container.internal.replica.ReplicaTooLarge;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;

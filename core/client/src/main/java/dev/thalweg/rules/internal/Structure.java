@@ -1,12 +1,12 @@
 package dev.thalweg.rules.internal;
 
 import dev.thalweg.container.internal.EncodedHandles;
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Handle;
-import dev.thalweg.dds.OperationObserver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Describer;
+import dev.thalweg.dds.internal.OperationObserver;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.internal.EditedTree;
 import dev.thalweg.dds.tree.internal.TreeChanges;

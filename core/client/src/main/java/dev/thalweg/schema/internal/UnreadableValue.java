@@ -1,7 +1,7 @@
 package dev.thalweg.schema.internal;
 
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.ChannelHost;
+import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.internal.Reasons;

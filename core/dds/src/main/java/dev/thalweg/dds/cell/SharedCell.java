@@ -2,6 +2,9 @@ package dev.thalweg.dds.cell;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.cell.internal.CellKernel;
+import dev.thalweg.dds.cell.internal.CellOperation;
+import dev.thalweg.dds.cell.internal.CellSummary;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.json.JsonValue;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,12 @@ package dev.thalweg.dds.claims;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.PendingResults;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.claims.internal.ClaimsKernel;
+import dev.thalweg.dds.claims.internal.ClaimsOperation;
+import dev.thalweg.dds.claims.internal.ClaimsSummary;
 import dev.thalweg.dds.internal.Coordinating;
+import dev.thalweg.dds.internal.PendingResults;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonValue;
 import java.util.List;

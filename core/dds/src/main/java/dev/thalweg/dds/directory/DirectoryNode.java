@@ -1,8 +1,9 @@
 package dev.thalweg.dds.directory;
 
-import dev.thalweg.dds.KeyedValues;
-import dev.thalweg.dds.Listeners;
-import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.directory.internal.Paths;
+import dev.thalweg.dds.internal.KeyedValues;
+import dev.thalweg.dds.internal.Listeners;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

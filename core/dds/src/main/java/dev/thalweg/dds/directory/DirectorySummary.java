@@ -1,15 +1,16 @@
 package dev.thalweg.dds.directory;
 
-import dev.thalweg.dds.JavaScriptOrder;
-import dev.thalweg.dds.PlainValue;
+import dev.thalweg.dds.directory.internal.Paths;
+import dev.thalweg.dds.internal.JavaScriptOrder;
+import dev.thalweg.dds.internal.PlainValue;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.SummaryBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

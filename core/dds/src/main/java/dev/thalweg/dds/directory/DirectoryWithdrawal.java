@@ -1,8 +1,9 @@
 package dev.thalweg.dds.directory;
 
-import dev.thalweg.dds.KeyedOperation;
-import dev.thalweg.dds.directory.DirectoryOperation.CreateSubDirectory;
-import dev.thalweg.dds.directory.DirectoryOperation.DeleteSubDirectory;
+import dev.thalweg.dds.directory.internal.DirectoryOperation;
+import dev.thalweg.dds.directory.internal.DirectoryOperation.CreateSubDirectory;
+import dev.thalweg.dds.directory.internal.DirectoryOperation.DeleteSubDirectory;
+import dev.thalweg.dds.internal.KeyedOperation;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;

@@ -1,5 +1,7 @@
 package dev.thalweg.dds.directory;
 
+import dev.thalweg.dds.directory.internal.DirectoryOperation;
+import dev.thalweg.dds.directory.internal.Paths;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.storage.SummaryNode;

@@ -2,6 +2,7 @@ package dev.thalweg.dds.directory;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.directory.internal.DirectoryOperation;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.json.JsonValue;
 import java.util.List;

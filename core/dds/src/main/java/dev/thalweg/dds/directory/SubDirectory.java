@@ -1,6 +1,8 @@
 package dev.thalweg.dds.directory;
 
 import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.directory.internal.DirectoryOperation;
+import dev.thalweg.dds.directory.internal.Paths;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
 import java.util.ArrayList;

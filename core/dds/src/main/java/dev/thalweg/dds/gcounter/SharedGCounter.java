@@ -2,8 +2,10 @@ package dev.thalweg.dds.gcounter;
 
 import dev.thalweg.crdt.GCounter;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.LatticeSummary;
 import dev.thalweg.dds.SharedLattice;
+import dev.thalweg.dds.gcounter.internal.GCounterKernel;
+import dev.thalweg.dds.gcounter.internal.GCounterOperation;
+import dev.thalweg.dds.internal.LatticeSummary;
 
 /**
  * A collaborative grow-only counter. Local increments apply optimistically. Duplicate operations are counted once.

@@ -2,8 +2,10 @@ package dev.thalweg.dds.gset;
 
 import dev.thalweg.crdt.GSet;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.LatticeSummary;
 import dev.thalweg.dds.SharedSet;
+import dev.thalweg.dds.gset.internal.GSetKernel;
+import dev.thalweg.dds.gset.internal.GSetOperation;
+import dev.thalweg.dds.internal.LatticeSummary;
 
 /** A collaborative grow-only set of strings. Local additions apply optimistically. */
 public final class SharedGSet extends SharedSet<GSet, GSetOperation> {

@@ -1,6 +1,5 @@
 package dev.thalweg.dds.internal;
 
-import dev.thalweg.dds.ChannelOperation;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;

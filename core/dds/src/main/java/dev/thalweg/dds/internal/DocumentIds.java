@@ -1,6 +1,6 @@
 package dev.thalweg.dds.internal;
 
-import dev.thalweg.bytes.Hex;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

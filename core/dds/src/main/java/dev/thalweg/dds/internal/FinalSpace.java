@@ -1,13 +1,13 @@
 package dev.thalweg.dds.internal;
 
-import dev.thalweg.bytes.Hex;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.internal.Fault;
-import dev.thalweg.storage.Blobs;
+import dev.thalweg.storage.internal.Blobs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,6 @@
 package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.ChannelEvent;
-import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.Kernel;
 import java.util.ArrayList;
 import java.util.List;
 

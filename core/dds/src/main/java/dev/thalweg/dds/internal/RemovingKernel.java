@@ -1,6 +1,5 @@
 package dev.thalweg.dds.internal;
 
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.json.JsonValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

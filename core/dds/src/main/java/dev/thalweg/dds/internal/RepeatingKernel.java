@@ -1,6 +1,5 @@
 package dev.thalweg.dds.internal;
 
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.json.JsonValue;
 import java.util.function.Predicate;
 
@@ -44,6 +43,6 @@ public interface RepeatingKernel extends PositionalKernel {
     /** Returns whether the operations of a resubmission are only encoded when they are read, as after a rejection. */
     boolean encodesLate();
 
-    /** The same as {@link dev.thalweg.dds.Kernel#resubmit}. */
+    /** The same as {@link dev.thalweg.dds.internal.Kernel#resubmit}. */
     ChannelOperation resubmit(ChannelOperation operation);
 }

@@ -1,6 +1,5 @@
 package dev.thalweg.dds.internal;
 
-import dev.thalweg.dds.OperationContext;
 import org.jspecify.annotations.Nullable;
 
 /** The edits with which the service has given one data structure an earlier state. */

@@ -1,7 +1,6 @@
 package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.OperationContext;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,7 @@
 package dev.thalweg.dds.internal;
 
 import dev.thalweg.dds.ChannelEvent;
-import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.Kernel;
-import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.OperationObserver;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;

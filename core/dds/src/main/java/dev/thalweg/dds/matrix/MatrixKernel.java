@@ -1,15 +1,15 @@
 package dev.thalweg.dds.matrix;
 
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.UndoKernel;

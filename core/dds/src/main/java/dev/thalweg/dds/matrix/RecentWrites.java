@@ -1,6 +1,6 @@
 package dev.thalweg.dds.matrix;
 
-import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.internal.OperationContext;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -3,6 +3,7 @@ package dev.thalweg.dds.ormap;
 import dev.thalweg.crdt.HidingMap;
 import dev.thalweg.crdt.LWWRegister;
 import dev.thalweg.crdt.PNCounter;
+import dev.thalweg.dds.ormap.internal.OrMapValue;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 

@@ -2,8 +2,10 @@ package dev.thalweg.dds.orset;
 
 import dev.thalweg.crdt.ORSet;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.LatticeSummary;
 import dev.thalweg.dds.SharedSet;
+import dev.thalweg.dds.internal.LatticeSummary;
+import dev.thalweg.dds.orset.internal.OrSetKernel;
+import dev.thalweg.dds.orset.internal.OrSetOperation;
 
 /**
  * A collaborative observed-remove set of strings (OR-set). A removal affects only the additions that its author has

@@ -3,8 +3,10 @@ package dev.thalweg.dds.pncounter;
 import dev.thalweg.crdt.GCounter;
 import dev.thalweg.crdt.PNCounter;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.LatticeSummary;
 import dev.thalweg.dds.SharedLattice;
+import dev.thalweg.dds.internal.LatticeSummary;
+import dev.thalweg.dds.pncounter.internal.PnCounterKernel;
+import dev.thalweg.dds.pncounter.internal.PnCounterOperation;
 
 /**
  * A collaborative counter with separate totals of its increments and decrements (PN-counter). Local changes apply

@@ -1,6 +1,7 @@
 package dev.thalweg.dds.queue;
 
 import dev.thalweg.dds.ChannelEvent;
+import dev.thalweg.dds.queue.internal.QueueOperation;
 import dev.thalweg.json.JsonValue;
 import org.jspecify.annotations.Nullable;
 

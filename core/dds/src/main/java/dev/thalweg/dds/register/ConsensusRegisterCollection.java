@@ -2,11 +2,14 @@ package dev.thalweg.dds.register;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.PendingResults;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Coordinating;
-import dev.thalweg.dds.register.RegisterKernel.Register;
-import dev.thalweg.dds.register.RegisterKernel.Version;
+import dev.thalweg.dds.internal.PendingResults;
+import dev.thalweg.dds.register.internal.RegisterKernel;
+import dev.thalweg.dds.register.internal.RegisterKernel.Register;
+import dev.thalweg.dds.register.internal.RegisterKernel.Version;
+import dev.thalweg.dds.register.internal.RegisterOperation;
+import dev.thalweg.dds.register.internal.RegisterSummary;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.thalweg.dds.string;
 
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.ChangeSink.Kind;
 import dev.thalweg.dds.internal.ChangeSink.Value;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.SequenceObserver;

@@ -1,6 +1,6 @@
 package dev.thalweg.dds.string;
 
-import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.dds.sequence.internal.Stamp;
 import dev.thalweg.json.JsonObject;
@@ -93,7 +93,7 @@ public final class StringOperation implements ChannelOperation {
 
     /**
      * Returns the means to revert this operation. For undo managers, which must call it first during
-     * {@link dev.thalweg.dds.OperationObserver#making}.
+     * {@link dev.thalweg.dds.internal.OperationObserver#making}.
      *
      * @throws IllegalStateException if the operation is that of another client, or has been applied without it
      */

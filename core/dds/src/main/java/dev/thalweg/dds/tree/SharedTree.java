@@ -2,10 +2,10 @@ package dev.thalweg.dds.tree;
 
 import dev.thalweg.dds.ChannelAttributes;
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.EditContext;

@@ -5,7 +5,7 @@ import dev.thalweg.dds.internal.PostponingHost;
 import dev.thalweg.dds.tree.internal.Node;
 import dev.thalweg.dds.tree.internal.TreeJournal;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.platform.ThrowableCollector;
+import dev.thalweg.platform.internal.ThrowableCollector;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.thalweg.dds.tree;
 
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.Listeners;
+import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.dds.tree.internal.Contents;
 import dev.thalweg.dds.tree.internal.Node;
 import dev.thalweg.json.JsonValue;

@@ -2,8 +2,10 @@ package dev.thalweg.dds.twophaseset;
 
 import dev.thalweg.crdt.TwoPhaseSet;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.LatticeSummary;
 import dev.thalweg.dds.SharedSet;
+import dev.thalweg.dds.internal.LatticeSummary;
+import dev.thalweg.dds.twophaseset.internal.TwoPhaseSetKernel;
+import dev.thalweg.dds.twophaseset.internal.TwoPhaseSetOperation;
 
 /**
  * A collaborative set of strings in which a removal is permanent (2P-set). An element that has been removed cannot be

@@ -7,7 +7,7 @@ import dev.thalweg.dds.RecordingHost;
 import dev.thalweg.dds.pncounter.PnCounterEvent.Updated;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.storage.SummaryBuilder;
+import dev.thalweg.storage.internal.SummaryBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,13 +3,13 @@ package dev.thalweg.dds.string;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.thalweg.dds.OperationContext;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.string.StringNetwork.Client;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.SummaryBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -7,7 +7,7 @@ import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.storage.SummaryBuilder;
+import dev.thalweg.storage.internal.SummaryBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package dev.thalweg.dds.string;
 
-import dev.thalweg.dds.ChannelHost;
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.Roster;
+import dev.thalweg.dds.internal.ChannelHost;
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayDeque;

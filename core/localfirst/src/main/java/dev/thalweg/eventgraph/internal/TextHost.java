@@ -1,7 +1,7 @@
 package dev.thalweg.eventgraph.internal;
 
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.platform.ThrowableCollector;
+import dev.thalweg.platform.internal.ThrowableCollector;
 import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
 

@@ -3,7 +3,7 @@ package dev.thalweg.sync.internal;
 import dev.thalweg.eventgraph.UndoManager;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.platform.ThrowableCollector;
+import dev.thalweg.platform.internal.ThrowableCollector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

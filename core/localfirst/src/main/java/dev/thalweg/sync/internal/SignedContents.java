@@ -1,8 +1,8 @@
 package dev.thalweg.sync.internal;
 
 import dev.thalweg.byzantine.SignedDocument;
-import dev.thalweg.byzantine.SignedTables;
 import dev.thalweg.byzantine.SignedText;
+import dev.thalweg.byzantine.internal.SignedTables;
 import dev.thalweg.eventgraph.RowChange;
 import dev.thalweg.eventgraph.TextChange;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.thalweg.sync.internal;
 
-import dev.thalweg.bytes.Percent;
-import dev.thalweg.driver.DocumentUrl;
+import dev.thalweg.bytes.internal.Percent;
+import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;

@@ -1,8 +1,8 @@
 package dev.thalweg.sync.internal;
 
-import dev.thalweg.bytes.Percent;
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.driver.DocumentUrl;
+import dev.thalweg.bytes.internal.Percent;
+import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;

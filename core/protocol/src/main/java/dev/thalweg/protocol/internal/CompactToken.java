@@ -1,8 +1,8 @@
 package dev.thalweg.protocol.internal;
 
 import dev.thalweg.bytes.Base64;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

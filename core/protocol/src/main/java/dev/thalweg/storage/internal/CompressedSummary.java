@@ -1,7 +1,7 @@
 package dev.thalweg.storage.internal;
 
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.lz4.Lz4Frame;
+import dev.thalweg.lz4.internal.Lz4Frame;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.SummaryNode;
 import java.util.Arrays;

@@ -1,12 +1,11 @@
 package dev.thalweg.storage.internal;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.WholeSummary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

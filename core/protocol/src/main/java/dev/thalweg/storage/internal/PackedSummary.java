@@ -4,7 +4,6 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.SummaryStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.thalweg.storage.internal;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -9,7 +9,6 @@ import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.ObjectInfo;
 import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.SummaryStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

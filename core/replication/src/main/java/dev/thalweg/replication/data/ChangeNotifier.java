@@ -2,7 +2,7 @@ package dev.thalweg.replication.data;
 
 import dev.thalweg.crdt.Lattice;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.replication.Subscribers;
+import dev.thalweg.replication.internal.Subscribers;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;

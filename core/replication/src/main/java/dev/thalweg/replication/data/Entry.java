@@ -1,6 +1,6 @@
 package dev.thalweg.replication.data;
 
-import dev.thalweg.bytes.Sha256;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.crdt.Lattice;
 import dev.thalweg.json.CompactJson;
 import dev.thalweg.json.JsonArray;

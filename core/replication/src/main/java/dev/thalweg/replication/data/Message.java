@@ -1,6 +1,6 @@
 package dev.thalweg.replication.data;
 
-import dev.thalweg.bytes.Hex;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.json.CompactJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -9,7 +9,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.lz4.PackedJson;
+import dev.thalweg.lz4.internal.PackedJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

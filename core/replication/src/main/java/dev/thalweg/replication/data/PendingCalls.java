@@ -2,8 +2,8 @@ package dev.thalweg.replication.data;
 
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.ThrowableCollector;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.ThrowableCollector;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;

@@ -2,12 +2,12 @@ package dev.thalweg.replication.data;
 
 import dev.thalweg.crdt.Lattice;
 import dev.thalweg.crdt.Prunable;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.platform.Ids;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,13 +2,13 @@ package dev.thalweg.replication.data;
 
 import dev.thalweg.crdt.Lattice;
 import dev.thalweg.crdt.Prunable;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.thalweg.replication.data;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.crdt.Lattice;
 import java.util.ArrayList;
 import java.util.Collection;

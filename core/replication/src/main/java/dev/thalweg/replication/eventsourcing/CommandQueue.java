@@ -2,7 +2,7 @@ package dev.thalweg.replication.eventsourcing;
 
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.ThrowableCollector;
+import dev.thalweg.platform.internal.ThrowableCollector;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

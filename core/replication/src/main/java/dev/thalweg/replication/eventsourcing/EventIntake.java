@@ -1,7 +1,7 @@
 package dev.thalweg.replication.eventsourcing;
 
-import dev.thalweg.crdt.HybridClock;
 import dev.thalweg.crdt.VersionVector;
+import dev.thalweg.crdt.internal.HybridClock;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;

@@ -10,7 +10,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
-import dev.thalweg.replication.JournalStream;
+import dev.thalweg.replication.internal.JournalStream;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

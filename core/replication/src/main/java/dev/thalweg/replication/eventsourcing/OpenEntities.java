@@ -5,7 +5,7 @@ import dev.thalweg.crdt.VersionVector;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.ThrowableCollector;
+import dev.thalweg.platform.internal.ThrowableCollector;
 import dev.thalweg.replication.JournalLimits;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.thalweg.replication.eventsourcing;
 
 import dev.thalweg.crdt.VersionVector;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
@@ -13,8 +13,8 @@ import dev.thalweg.platform.Timers;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.Membership;
 import dev.thalweg.replication.Messenger;
-import dev.thalweg.replication.Subscribers;
 import dev.thalweg.replication.eventsourcing.internal.CheckedEntities;
+import dev.thalweg.replication.internal.Subscribers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.thalweg.replication.internal;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Percent;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Percent;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;

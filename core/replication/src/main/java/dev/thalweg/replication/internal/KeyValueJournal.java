@@ -3,9 +3,9 @@ package dev.thalweg.replication.internal;
 import static dev.thalweg.replication.internal.LargeValues.END;
 import static dev.thalweg.replication.internal.LargeValues.digits;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

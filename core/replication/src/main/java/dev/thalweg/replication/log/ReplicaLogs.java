@@ -1,6 +1,6 @@
 package dev.thalweg.replication.log;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.crdt.Dot;
 import dev.thalweg.crdt.VersionVector;
 import dev.thalweg.json.ProtocolException;
@@ -9,8 +9,8 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
-import dev.thalweg.replication.JournalStream;
 import dev.thalweg.replication.StreamExtent;
+import dev.thalweg.replication.internal.JournalStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal;
 
-import dev.thalweg.server.http.internal.connection.ForwardedChannel;
+import dev.thalweg.server.internal.http.connection.ForwardedChannel;
 import io.netty.util.NetUtil;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

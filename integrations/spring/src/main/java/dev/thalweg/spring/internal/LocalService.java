@@ -10,7 +10,7 @@ import dev.thalweg.server.ServerException;
 import dev.thalweg.server.auth.internal.Revocation;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.internal.StartFailure;
-import dev.thalweg.service.postgres.internal.PostgresUrl;
+import dev.thalweg.service.internal.postgres.PostgresUrl;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;

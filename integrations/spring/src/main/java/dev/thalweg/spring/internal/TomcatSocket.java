@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal;
 
-import dev.thalweg.server.http.internal.connection.ForwardedChannel;
+import dev.thalweg.server.internal.http.connection.ForwardedChannel;
 import jakarta.servlet.http.WebConnection;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -17,7 +17,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedTree;
 import dev.thalweg.server.embedded.DocumentAccess;
-import dev.thalweg.server.session.internal.WriteThrough;
+import dev.thalweg.server.internal.session.WriteThrough;
 import dev.thalweg.spring.RowLink;
 import java.nio.file.Path;
 import java.time.LocalDate;

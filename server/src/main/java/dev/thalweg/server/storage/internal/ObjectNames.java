@@ -1,6 +1,6 @@
 package dev.thalweg.server.storage.internal;
 
-import dev.thalweg.container.DecodingAttachmentScan;
+import dev.thalweg.container.internal.replica.DecodingAttachmentScan;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.storage.GitObject;

@@ -26,7 +26,7 @@ public record ClusterAddress(@Nullable String host, int port) {
     /** The artifact with the cluster. */
     public static final String ARTIFACT = "dev.thalweg:thalweg-service-cluster";
     /** One of its classes. */
-    public static final String CLASS = "dev.thalweg.service.cluster.ServiceCluster";
+    public static final String CLASS = "dev.thalweg.service.internal.cluster.ServiceCluster";
 
     public ClusterAddress {
         if (host != null && host.isBlank()) {

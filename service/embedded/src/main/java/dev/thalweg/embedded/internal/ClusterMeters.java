@@ -1,6 +1,6 @@
 package dev.thalweg.embedded.internal;
 
-import dev.thalweg.service.cluster.ServiceCluster;
+import dev.thalweg.service.internal.cluster.ServiceCluster;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

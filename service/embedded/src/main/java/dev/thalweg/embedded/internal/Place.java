@@ -1,8 +1,8 @@
 package dev.thalweg.embedded.internal;
 
 import dev.thalweg.server.storage.AttachmentStore;
-import dev.thalweg.service.postgres.PostgresSettings;
-import dev.thalweg.service.postgres.internal.PostgresUrl;
+import dev.thalweg.service.internal.postgres.PostgresSettings;
+import dev.thalweg.service.internal.postgres.PostgresUrl;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

@@ -1,12 +1,12 @@
 package dev.thalweg.service.internal.backup;
 
 import dev.thalweg.embedded.internal.DataFolder;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.server.storage.StoreException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,20 +1,20 @@
 package dev.thalweg.service.internal.backup;
 
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.server.http.internal.history.HistoryLimits;
+import dev.thalweg.server.internal.http.history.HistoryLimits;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.FencedStore;
 import dev.thalweg.server.storage.ManagedStore;
-import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.FencedStore;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectSet;
-import dev.thalweg.service.copy.internal.DocumentReader;
+import dev.thalweg.server.storage.internal.StagedObjects;
+import dev.thalweg.service.internal.copy.DocumentReader;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
-import dev.thalweg.storage.SummaryStore;
+import dev.thalweg.storage.internal.SummaryStore;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

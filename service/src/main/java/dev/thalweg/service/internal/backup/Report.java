@@ -1,6 +1,6 @@
 package dev.thalweg.service.internal.backup;
 
-import dev.thalweg.service.copy.Progress;
+import dev.thalweg.service.internal.copy.Progress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;

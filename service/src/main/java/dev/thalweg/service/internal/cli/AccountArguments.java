@@ -1,7 +1,7 @@
 package dev.thalweg.service.internal.cli;
 
-import dev.thalweg.service.accounts.AccountOptions;
-import dev.thalweg.service.accounts.LoginProvider;
+import dev.thalweg.service.internal.accounts.AccountOptions;
+import dev.thalweg.service.internal.accounts.LoginProvider;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.embedded.internal.DoubtfulSettings;
-import dev.thalweg.service.operations.Logs;
+import dev.thalweg.service.internal.operations.Logs;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.embedded.internal.ClusterTimes;
-import dev.thalweg.service.cluster.ClusterSettings;
-import dev.thalweg.service.cluster.internal.ClusterOptions;
-import dev.thalweg.service.cluster.internal.NodeAddress;
+import dev.thalweg.service.internal.cluster.ClusterOptions;
+import dev.thalweg.service.internal.cluster.ClusterSettings;
+import dev.thalweg.service.internal.cluster.NodeAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;

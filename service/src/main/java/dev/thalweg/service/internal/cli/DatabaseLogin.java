@@ -1,11 +1,11 @@
 package dev.thalweg.service.internal.cli;
 
-import dev.thalweg.service.postgres.PostgresSettings;
-import dev.thalweg.service.postgres.internal.LoginSource;
-import dev.thalweg.service.postgres.internal.PostgresUrl;
-import dev.thalweg.service.settings.SettingLine;
-import dev.thalweg.service.settings.TextFile;
-import dev.thalweg.service.settings.internal.Punctuation;
+import dev.thalweg.service.internal.postgres.LoginSource;
+import dev.thalweg.service.internal.postgres.PostgresSettings;
+import dev.thalweg.service.internal.postgres.PostgresUrl;
+import dev.thalweg.service.internal.settings.Punctuation;
+import dev.thalweg.service.internal.settings.SettingLine;
+import dev.thalweg.service.internal.settings.TextFile;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

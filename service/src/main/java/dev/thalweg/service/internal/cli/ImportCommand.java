@@ -7,7 +7,7 @@ import dev.thalweg.embedded.internal.export.ExportReader;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.service.settings.internal.UnicodeText;
+import dev.thalweg.service.internal.settings.UnicodeText;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,7 +2,7 @@ package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.embedded.internal.BucketSettings;
 import dev.thalweg.embedded.internal.DoubtfulSettings;
-import dev.thalweg.service.settings.internal.Quantities;
+import dev.thalweg.service.internal.settings.Quantities;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.thalweg.service.internal.cli;
 
-import dev.thalweg.service.webhooks.WebhookOptions;
+import dev.thalweg.service.internal.webhooks.WebhookOptions;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 

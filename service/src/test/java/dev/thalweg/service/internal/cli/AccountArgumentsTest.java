@@ -3,8 +3,8 @@ package dev.thalweg.service.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.thalweg.service.accounts.AccountOptions;
-import dev.thalweg.service.accounts.LoginProvider;
+import dev.thalweg.service.internal.accounts.AccountOptions;
+import dev.thalweg.service.internal.accounts.LoginProvider;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;

@@ -10,7 +10,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.sync.SyncJson;
+import dev.thalweg.sync.internal.SyncJson;
 import java.util.List;
 import java.util.Random;
 

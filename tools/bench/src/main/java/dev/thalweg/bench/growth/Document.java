@@ -7,9 +7,9 @@ import dev.thalweg.container.ContainerServices;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.loopback.LoopbackIds;
-import dev.thalweg.loopback.LoopbackService;
-import dev.thalweg.loopback.LoopbackTimers;
+import dev.thalweg.loopback.internal.LoopbackIds;
+import dev.thalweg.loopback.internal.LoopbackService;
+import dev.thalweg.loopback.internal.LoopbackTimers;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -29,7 +29,7 @@ import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.SqliteStore;
-import dev.thalweg.storage.SummaryBuilder;
+import dev.thalweg.storage.internal.SummaryBuilder;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.thalweg.programs.conformance;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

@@ -1,13 +1,13 @@
 package dev.thalweg.programs.conformance;
 
-import dev.thalweg.bytes.Hex;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.byzantine.ByzantineLimits;
 import dev.thalweg.byzantine.Delivery;
-import dev.thalweg.byzantine.EntryJson;
 import dev.thalweg.byzantine.Hashing;
 import dev.thalweg.byzantine.SignedEntry;
 import dev.thalweg.byzantine.SignedReplica;
 import dev.thalweg.byzantine.SignedText;
+import dev.thalweg.byzantine.internal.EntryJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -15,7 +15,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.web.platform.BrowserSigner;
+import dev.thalweg.web.platform.internal.BrowserSigner;
 import java.util.ArrayList;
 import java.util.List;
 

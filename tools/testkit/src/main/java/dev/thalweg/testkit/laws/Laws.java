@@ -1,8 +1,8 @@
 package dev.thalweg.testkit.laws;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.crdt.Lattice;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

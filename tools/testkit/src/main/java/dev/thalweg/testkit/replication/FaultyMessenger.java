@@ -3,7 +3,7 @@ package dev.thalweg.testkit.replication;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.replication.Messenger;
-import dev.thalweg.replication.Subscribers;
+import dev.thalweg.replication.internal.Subscribers;
 import dev.thalweg.testkit.Rng;
 import java.util.ArrayDeque;
 import java.util.Queue;

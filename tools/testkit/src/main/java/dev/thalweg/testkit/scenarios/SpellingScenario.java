@@ -1,13 +1,13 @@
 package dev.thalweg.testkit.scenarios;
 
 import dev.thalweg.bytes.Base64;
-import dev.thalweg.bytes.Percent;
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.json.CanonicalJson;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import dev.thalweg.testkit.Rng;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,20 +1,18 @@
 package dev.thalweg.testkit.schema;
 
+import static dev.thalweg.testkit.schema.JsonType.Simple.ANY;
+import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
+import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
+import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 import static dev.thalweg.testkit.schema.JsonType.constant;
 import static dev.thalweg.testkit.schema.JsonType.object;
 import static dev.thalweg.testkit.schema.JsonType.optional;
 import static dev.thalweg.testkit.schema.JsonType.ref;
 import static dev.thalweg.testkit.schema.JsonType.required;
 import static dev.thalweg.testkit.schema.JsonType.tuple;
-import static dev.thalweg.testkit.schema.JsonType.Simple.ANY;
-import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
-import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
-import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Client;
-import dev.thalweg.protocol.ConnectError;
-import dev.thalweg.protocol.ConnectRequest;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.DocumentMessage;
@@ -24,6 +22,8 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.ConnectError;
+import dev.thalweg.protocol.internal.ConnectRequest;
 import dev.thalweg.testkit.schema.JsonType.Choice;
 import dev.thalweg.testkit.schema.JsonType.Either;
 import dev.thalweg.testkit.schema.JsonType.Member;

@@ -1,20 +1,20 @@
 package dev.thalweg.testkit.trace;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.ephemeral.EphemeralEntry;
-import dev.thalweg.ephemeral.EphemeralJson;
 import dev.thalweg.ephemeral.EphemeralLimits;
 import dev.thalweg.ephemeral.EphemeralStore;
+import dev.thalweg.ephemeral.internal.EphemeralJson;
 import dev.thalweg.eventgraph.ListDocument;
 import dev.thalweg.eventgraph.ListHistory;
 import dev.thalweg.eventgraph.ListUndoManager;
 import dev.thalweg.eventgraph.RowChange;
 import dev.thalweg.eventgraph.TableDocument;
-import dev.thalweg.eventgraph.TableJson;
 import dev.thalweg.eventgraph.TableUndoManager;
 import dev.thalweg.eventgraph.UndoManager;
+import dev.thalweg.eventgraph.internal.TableJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

@@ -1,8 +1,8 @@
 package dev.thalweg.testkit.trace;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.eventgraph.TextRun;
 import dev.thalweg.json.ProtocolException;

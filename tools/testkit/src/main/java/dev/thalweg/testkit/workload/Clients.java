@@ -1,10 +1,10 @@
 package dev.thalweg.testkit.workload;
 
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.Roster;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.OpenHost;

@@ -4,7 +4,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.replication.Journal;
-import dev.thalweg.web.platform.BrowserLocks;
+import dev.thalweg.web.platform.internal.BrowserLocks;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

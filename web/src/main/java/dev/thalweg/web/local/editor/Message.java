@@ -1,10 +1,10 @@
 package dev.thalweg.web.local.editor;
 
-import dev.thalweg.ephemeral.EphemeralJson;
 import dev.thalweg.ephemeral.EphemeralState;
+import dev.thalweg.ephemeral.internal.EphemeralJson;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
-import dev.thalweg.eventgraph.TableJson;
+import dev.thalweg.eventgraph.internal.TableJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonLimits;

@@ -1,6 +1,6 @@
 package dev.thalweg.web.local.editor;
 
-import dev.thalweg.bytes.Percent;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;

@@ -1,8 +1,8 @@
 package dev.thalweg.web.local.editor;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.web.dom.El;

@@ -1,8 +1,8 @@
 package dev.thalweg.web.local.field;
 
 import dev.thalweg.ephemeral.EphemeralChange;
-import dev.thalweg.ephemeral.EphemeralJson;
 import dev.thalweg.ephemeral.EphemeralState;
+import dev.thalweg.ephemeral.internal.EphemeralJson;
 import dev.thalweg.eventgraph.RowChange;
 import dev.thalweg.eventgraph.TableDocument;
 import dev.thalweg.json.JsonObject;
@@ -14,10 +14,10 @@ import dev.thalweg.web.dom.El;
 import dev.thalweg.web.local.Address;
 import dev.thalweg.web.local.Service;
 import dev.thalweg.web.local.Sharing;
-import dev.thalweg.web.platform.BrowserChannel;
 import dev.thalweg.web.platform.BrowserIds;
 import dev.thalweg.web.platform.BrowserTimers;
-import dev.thalweg.web.platform.SyncLink;
+import dev.thalweg.web.platform.internal.BrowserChannel;
+import dev.thalweg.web.platform.internal.SyncLink;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package dev.thalweg.web.local.table;
 
 import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.eventgraph.TableDocument;
-import dev.thalweg.eventgraph.TableJson;
 import dev.thalweg.eventgraph.TableMergeResult;
 import dev.thalweg.eventgraph.TableRun;
+import dev.thalweg.eventgraph.internal.TableJson;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

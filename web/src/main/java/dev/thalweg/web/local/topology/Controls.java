@@ -1,6 +1,6 @@
 package dev.thalweg.web.local.topology;
 
-import dev.thalweg.topology.SimulationSetting;
+import dev.thalweg.topology.internal.SimulationSetting;
 import dev.thalweg.web.dom.El;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.thalweg.web.local.topology;
 
-import dev.thalweg.topology.TickMetrics;
+import dev.thalweg.topology.internal.TickMetrics;
 import dev.thalweg.web.dom.El;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.thalweg.web.local.topology;
 
 import dev.thalweg.ephemeral.EphemeralEntry;
-import dev.thalweg.topology.SentMessage;
-import dev.thalweg.topology.Simulation;
-import dev.thalweg.topology.SimulationResult;
-import dev.thalweg.topology.SimulationSetting;
-import dev.thalweg.topology.TickMetrics;
+import dev.thalweg.topology.internal.SentMessage;
+import dev.thalweg.topology.internal.Simulation;
+import dev.thalweg.topology.internal.SimulationResult;
+import dev.thalweg.topology.internal.SimulationSetting;
+import dev.thalweg.topology.internal.TickMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.thalweg.web.local.topology;
 
 import dev.thalweg.platform.Timers;
-import dev.thalweg.topology.SimulationSetting;
-import dev.thalweg.topology.TickMetrics;
+import dev.thalweg.topology.internal.SimulationSetting;
+import dev.thalweg.topology.internal.TickMetrics;
 import dev.thalweg.web.dom.El;
 import java.util.ArrayList;
 import java.util.List;

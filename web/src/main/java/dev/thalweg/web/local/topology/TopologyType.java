@@ -1,7 +1,7 @@
 package dev.thalweg.web.local.topology;
 
-import dev.thalweg.topology.SimulationSetting;
-import dev.thalweg.topology.Topology;
+import dev.thalweg.topology.internal.SimulationSetting;
+import dev.thalweg.topology.internal.Topology;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package dev.thalweg.web.local.trust;
 
-import dev.thalweg.bytes.Hex;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.byzantine.EntryHeader;
 import dev.thalweg.byzantine.Hashing;
 import dev.thalweg.byzantine.SignedEntry;
 import dev.thalweg.byzantine.SignedHeader;
 import dev.thalweg.byzantine.SignedReplica;
 import dev.thalweg.byzantine.Signer;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.internal.CanonicalJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

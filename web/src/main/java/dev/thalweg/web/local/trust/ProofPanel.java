@@ -1,6 +1,6 @@
 package dev.thalweg.web.local.trust;
 
-import dev.thalweg.bytes.Hex;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.byzantine.EquivocationProof;
 import dev.thalweg.web.dom.El;
 import java.util.List;

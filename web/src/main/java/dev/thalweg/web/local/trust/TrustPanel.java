@@ -5,7 +5,7 @@ import dev.thalweg.byzantine.Signer;
 import dev.thalweg.byzantine.Verifier;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.web.dom.El;
-import dev.thalweg.web.platform.BrowserSigner;
+import dev.thalweg.web.platform.internal.BrowserSigner;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

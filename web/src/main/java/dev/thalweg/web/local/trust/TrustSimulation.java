@@ -1,23 +1,23 @@
 package dev.thalweg.web.local.trust;
 
-import dev.thalweg.bytes.Hex;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.byzantine.Alert;
 import dev.thalweg.byzantine.ByzantineLimits;
 import dev.thalweg.byzantine.Delivery;
 import dev.thalweg.byzantine.EntryHeader;
-import dev.thalweg.byzantine.EntryJson;
 import dev.thalweg.byzantine.EquivocationProof;
 import dev.thalweg.byzantine.SignedEntry;
 import dev.thalweg.byzantine.SignedReplica;
 import dev.thalweg.byzantine.SignedText;
 import dev.thalweg.byzantine.Signer;
+import dev.thalweg.byzantine.internal.EntryJson;
 import dev.thalweg.eventgraph.TextDocument;
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package dev.thalweg.web.local.trust;
 
-import dev.thalweg.byzantine.EntryJson;
 import dev.thalweg.byzantine.SignedEntry;
+import dev.thalweg.byzantine.internal.EntryJson;
 import dev.thalweg.web.dom.El;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.thalweg.web.local.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.topology.SimulationSetting;
+import dev.thalweg.topology.internal.SimulationSetting;
 import dev.thalweg.web.local.topology.Recording.Flight;
 import dev.thalweg.web.local.topology.Recording.Knowledge;
 import org.junit.jupiter.api.Test;

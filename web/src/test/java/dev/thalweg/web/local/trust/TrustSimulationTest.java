@@ -2,9 +2,9 @@ package dev.thalweg.web.local.trust;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.bytes.Hex;
-import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.byzantine.Signer;
 import dev.thalweg.byzantine.Verifier;
 import dev.thalweg.platform.Failure;

@@ -1,8 +1,8 @@
 package dev.thalweg.dds.sequence.internal;
 
 import dev.thalweg.dds.ChannelEvent;
-import dev.thalweg.dds.ChannelOperation;
-import dev.thalweg.dds.Kernel;
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.Kernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;

@@ -1,6 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
-import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;

@@ -1,11 +1,9 @@
 package dev.thalweg.dds.tree.internal;
 
-import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.Listener;
-import dev.thalweg.dds.OperationContext;
-import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.DocumentIds;
@@ -14,6 +12,8 @@ import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.OperationContext;
+import dev.thalweg.dds.internal.PendingOperations;
 import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.RepeatedContent;
 import dev.thalweg.dds.internal.RepeatingKernel;

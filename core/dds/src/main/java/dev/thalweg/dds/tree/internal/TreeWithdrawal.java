@@ -1,6 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
-import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.tree.TreeEvent;
 import java.util.ArrayList;

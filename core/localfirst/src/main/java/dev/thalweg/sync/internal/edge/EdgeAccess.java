@@ -8,7 +8,7 @@ import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.CompactToken;
 import dev.thalweg.protocol.internal.TokenProblem;
 import dev.thalweg.protocol.internal.TokenRules;
-import dev.thalweg.sync.HubMessages;
+import dev.thalweg.sync.internal.HubMessages;
 import dev.thalweg.sync.internal.SyncRequests;
 import dev.thalweg.sync.internal.SyncRoute;
 import java.util.List;

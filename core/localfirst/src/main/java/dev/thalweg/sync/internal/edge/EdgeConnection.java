@@ -1,7 +1,7 @@
 package dev.thalweg.sync.internal.edge;
 
-import dev.thalweg.ephemeral.EphemeralJson;
 import dev.thalweg.ephemeral.EphemeralState;
+import dev.thalweg.ephemeral.internal.EphemeralJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -14,10 +14,10 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.TokenExpiry;
 import dev.thalweg.protocol.internal.TokenProblem;
-import dev.thalweg.sync.HubMessages;
 import dev.thalweg.sync.SyncHub;
 import dev.thalweg.sync.SyncSession;
 import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.HubMessages;
 import dev.thalweg.sync.internal.SocketJoin;
 import dev.thalweg.sync.internal.SyncRequests;
 import java.util.ArrayList;

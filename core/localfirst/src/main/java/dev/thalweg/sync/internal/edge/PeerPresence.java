@@ -1,8 +1,8 @@
 package dev.thalweg.sync.internal.edge;
 
 import dev.thalweg.ephemeral.EphemeralEntry;
-import dev.thalweg.ephemeral.EphemeralJson;
 import dev.thalweg.ephemeral.EphemeralState;
+import dev.thalweg.ephemeral.internal.EphemeralJson;
 import dev.thalweg.json.JsonObject;
 import java.util.Map;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.thalweg.sync.internal.edge;
 
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.ephemeral.EphemeralEntry;
-import dev.thalweg.ephemeral.EphemeralJson;
+import dev.thalweg.ephemeral.internal.EphemeralJson;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -14,8 +14,8 @@ import dev.thalweg.replication.internal.KeyValueJournal;
 import dev.thalweg.replication.internal.KeyValueStore;
 import dev.thalweg.replication.internal.KeyValueStore.Entry;
 import dev.thalweg.sync.HubMember;
-import dev.thalweg.sync.HubMessages;
 import dev.thalweg.sync.SyncHub;
+import dev.thalweg.sync.internal.HubMessages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

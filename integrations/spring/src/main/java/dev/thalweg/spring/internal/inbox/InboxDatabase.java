@@ -1,8 +1,8 @@
 package dev.thalweg.spring.internal.inbox;
 
 import dev.thalweg.spring.internal.SetupException;
-import dev.thalweg.spring.internal.rows.ConnectionLimits;
 import dev.thalweg.spring.internal.rows.OwnTables;
+import dev.thalweg.spring.internal.rows.transaction.ConnectionLimits;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.inbox;
 
-import dev.thalweg.spring.internal.rows.RequestConnections;
+import dev.thalweg.spring.internal.rows.jpa.RequestConnections;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.inbox;
 
-import dev.thalweg.driver.DocumentUrl;
+import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.jvm.Internal;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comments;

@@ -6,7 +6,7 @@ import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.auth.internal.LocaleScope;
-import dev.thalweg.server.session.internal.BatchCheck.Submission;
+import dev.thalweg.server.internal.session.BatchCheck.Submission;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

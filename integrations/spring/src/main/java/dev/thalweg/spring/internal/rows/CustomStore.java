@@ -1,6 +1,10 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.spring.Rows;
+import dev.thalweg.spring.internal.rows.jpa.Contended;
+import dev.thalweg.spring.internal.rows.model.Merge;
+import dev.thalweg.spring.internal.rows.model.Row;
+import dev.thalweg.spring.internal.rows.model.Table;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

@@ -1,14 +1,20 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.ReplicaBatch;
 import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.container.internal.replica.Decision;
+import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.internal.ChangeRecorder;
-import dev.thalweg.server.session.internal.BatchCheck.Submission;
+import dev.thalweg.server.internal.session.BatchCheck.Submission;
+import dev.thalweg.spring.internal.rows.model.Difference;
+import dev.thalweg.spring.internal.rows.model.Row;
+import dev.thalweg.spring.internal.rows.refresh.Polls;
+import dev.thalweg.spring.internal.rows.refresh.Refresher;
+import dev.thalweg.spring.internal.rows.text.MarkupRemovals;
+import dev.thalweg.spring.internal.rows.text.TextColumns;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -6,6 +6,8 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.spring.internal.rows.refresh.Polls;
+import dev.thalweg.spring.internal.rows.refresh.Refresher;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.spring.internal.rows.transaction.CommitListeners;
+import dev.thalweg.spring.internal.rows.transaction.ConnectionLimits;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;

@@ -1,6 +1,9 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.spring.internal.rows.model.NormalizedValues;
+import dev.thalweg.spring.internal.rows.model.Row;
+import dev.thalweg.spring.internal.rows.text.TextColumns;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

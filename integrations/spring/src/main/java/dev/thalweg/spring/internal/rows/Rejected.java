@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.container.internal.Decision;
+import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Rejection;

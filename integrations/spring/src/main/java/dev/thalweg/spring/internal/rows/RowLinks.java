@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.container.internal.Decision;
+import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.internal.SafeLog;
@@ -10,10 +10,13 @@ import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerMonitor;
-import dev.thalweg.server.session.internal.WriteThrough;
+import dev.thalweg.server.internal.session.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.SetupException;
+import dev.thalweg.spring.internal.rows.jpa.RequestConnections;
+import dev.thalweg.spring.internal.rows.model.Table;
+import dev.thalweg.spring.internal.rows.refresh.SharedPreparations;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

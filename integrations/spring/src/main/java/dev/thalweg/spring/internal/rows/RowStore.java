@@ -1,5 +1,10 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.spring.internal.rows.jpa.Contended;
+import dev.thalweg.spring.internal.rows.model.Merge;
+import dev.thalweg.spring.internal.rows.model.Row;
+import dev.thalweg.spring.internal.rows.model.Table;
+import dev.thalweg.spring.internal.rows.restore.Deletion;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.spring.Rows;
+import dev.thalweg.spring.internal.rows.model.Row;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -5,6 +5,8 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.string.Segment;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.spring.internal.rows.model.Row;
+import dev.thalweg.spring.internal.rows.model.Table;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.List;

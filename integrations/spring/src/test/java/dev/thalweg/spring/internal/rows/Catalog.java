@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.container.ContainerRuntime;
+import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.TreeTypes;

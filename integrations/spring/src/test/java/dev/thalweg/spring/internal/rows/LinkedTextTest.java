@@ -24,6 +24,7 @@ import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.rows.Catalog.Article;
 import dev.thalweg.spring.internal.rows.Catalog.ArticleForm;
 import dev.thalweg.spring.internal.rows.Catalog.Page;
+import dev.thalweg.spring.internal.rows.text.HtmlText;
 import dev.thalweg.spring.test.TestClients;
 import dev.thalweg.text.TextEdit;
 import java.nio.file.Path;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.spring.internal.rows.model.NormalizedValues;
+import dev.thalweg.spring.internal.rows.model.Row;
+import dev.thalweg.spring.internal.rows.model.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

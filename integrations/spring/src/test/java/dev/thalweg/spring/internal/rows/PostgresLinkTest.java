@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.spring.internal.rows.transaction.Transactions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;

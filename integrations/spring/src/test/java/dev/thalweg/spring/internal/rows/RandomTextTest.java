@@ -16,6 +16,7 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.rows.Catalog.Page;
+import dev.thalweg.spring.internal.rows.text.HtmlText;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;

@@ -6,6 +6,8 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.spring.internal.rows.text.HtmlText;
+import dev.thalweg.spring.internal.rows.text.TextFormat;
 import dev.thalweg.text.TextEdit;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.thalweg.embedded.internal.export;
 
-import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.CanonicalJson;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

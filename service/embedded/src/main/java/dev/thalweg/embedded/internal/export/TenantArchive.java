@@ -4,8 +4,8 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.thalweg.bytes.Percent;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -13,7 +13,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.server.auth.internal.DocumentIndex;
-import dev.thalweg.server.http.internal.rest.GitRoutes;
+import dev.thalweg.server.internal.http.rest.GitRoutes;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;

@@ -1,0 +1,218 @@
+package dev.thalweg.web.internal.natives.util;
+
+import java.util.AbstractMap;
+import java.util.AbstractSet;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A smaller implementation of {@link java.util.HashMap}. It iterates in insertion order, so that {@link LinkedHashMap}
+ * can share it.
+ */
+// The signatures of java.util have no nullness annotations; entries are compared by identity on purpose.
+@SuppressWarnings({"NullAway", "ReferenceEquality"})
+public class HashMap<K, V> extends AbstractMap<K, V> {
+    /*
+     * Entries are in a hash table with chaining, and in a circular, doubly linked list in insertion order. The sentinel
+     * `ends` is not part of the map: its successor is the first entry, its predecessor the last. Many maps stay
+     * empty, so the table is null until the first entry.
+     */
+    private Entry<K, V>[] table;
+    private final Entry<K, V> ends = new Entry<>(null, null);
+    private int size;
+
+    private static final class Entry<K, V> extends SimpleEntry<K, V> {
+        private @Nullable Entry<K, V> nextInSlot;
+        private Entry<K, V> before = this;
+        private Entry<K, V> after = this;
+
+        Entry(K key, V value) {
+            super(key, value);
+        }
+    }
+
+    /** Creates an empty map. */
+    public HashMap() {}
+
+    /** Creates an empty map and ignores the capacity. */
+    public HashMap(int capacity) {}
+
+    /** Creates an empty map and ignores the parameters. */
+    public HashMap(int capacity, float loadFactor) {}
+
+    /** Creates a copy. */
+    public HashMap(Map<? extends K, ? extends V> map) {
+        putAll(map);
+    }
+
+    @SuppressWarnings("unchecked") // an array has no parameters
+    private static <K, V> Entry<K, V>[] table(int length) {
+        return (Entry<K, V>[]) new Entry<?, ?>[length];
+    }
+
+    private int slot(@Nullable Object key) {
+        int code = Objects.hashCode(key);
+        return (code ^ code >>> 16) & table.length - 1;
+    }
+
+    private @Nullable Entry<K, V> find(@Nullable Object key) {
+        Entry<K, V> entry = size == 0 ? null : table[slot(key)];
+        while (entry != null && !Objects.equals(entry.getKey(), key)) {
+            entry = entry.nextInSlot;
+        }
+        return entry;
+    }
+
+    private void link(Entry<K, V> entry) {
+        int slot = slot(entry.getKey());
+        entry.nextInSlot = table[slot];
+        table[slot] = entry;
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+
+    @Override
+    public boolean containsKey(@Nullable Object key) {
+        return find(key) != null;
+    }
+
+    @Override
+    public @Nullable V get(@Nullable Object key) {
+        Entry<K, V> entry = find(key);
+        return entry == null ? null : entry.getValue();
+    }
+
+    @Override
+    public @Nullable V put(K key, V value) {
+        Entry<K, V> entry = find(key);
+        if (entry != null) {
+            return entry.setValue(value);
+        }
+        if (table == null) {
+            table = table(8);
+        }
+        if (size++ == table.length) {
+            table = table(2 * table.length);
+            for (Entry<K, V> each = ends.after; each != ends; each = each.after) {
+                link(each);
+            }
+        }
+        entry = new Entry<>(key, value);
+        link(entry);
+        entry.after = ends;
+        entry.before = ends.before;
+        ends.before.after = entry;
+        ends.before = entry;
+        return null;
+    }
+
+    @Override
+    public @Nullable V remove(@Nullable Object key) {
+        Entry<K, V> gone = find(key);
+        if (gone == null) {
+            return null;
+        }
+        size--;
+        gone.before.after = gone.after;
+        gone.after.before = gone.before;
+        int slot = slot(key);
+        Entry<K, V> entry = table[slot];
+        if (entry == gone) {
+            table[slot] = gone.nextInSlot;
+        } else {
+            while (entry.nextInSlot != gone) {
+                entry = entry.nextInSlot;
+            }
+            entry.nextInSlot = gone.nextInSlot;
+        }
+        return gone.getValue();
+    }
+
+    @Override
+    public void clear() {
+        table = null;
+        size = 0;
+        ends.before = ends;
+        ends.after = ends;
+    }
+
+    @Override
+    public Set<K> keySet() {
+        return new View<>(entry -> entry.getKey()) {
+            @Override
+            public boolean contains(@Nullable Object key) {
+                return containsKey(key);
+            }
+
+            @Override
+            public boolean remove(@Nullable Object key) {
+                int before = size;
+                HashMap.this.remove(key);
+                return size < before;
+            }
+        };
+    }
+
+    @Override
+    public Collection<V> values() {
+        return new View<>(entry -> entry.getValue());
+    }
+
+    @Override
+    public Set<Map.Entry<K, V>> entrySet() {
+        return new View<>(entry -> entry);
+    }
+
+    /** Maps an entry to the element of a view. */
+    private interface Part<K, V, T> {
+        T of(Entry<K, V> entry);
+    }
+
+    /* Also used for values(): a set is a collection, and a second class would cost space. */
+    private class View<T> extends AbstractSet<T> {
+        private final Part<K, V, T> part;
+
+        View(Part<K, V, T> part) {
+            this.part = part;
+        }
+
+        @Override
+        public int size() {
+            return size;
+        }
+
+        @Override
+        public Iterator<T> iterator() {
+            return new Iterator<>() {
+                private Entry<K, V> at = ends;
+
+                @Override
+                public boolean hasNext() {
+                    return at.after != ends;
+                }
+
+                @Override
+                public T next() {
+                    if (!hasNext()) {
+                        throw new NoSuchElementException();
+                    }
+                    at = at.after;
+                    return part.of(at);
+                }
+
+                @Override
+                public void remove() {
+                    HashMap.this.remove(at.getKey());
+                }
+            };
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package dev.thalweg.web.module.internal;
+
+import dev.thalweg.container.ConnectionState;
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ReturnedWork;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.web.module.internal.js.Js;
+import dev.thalweg.web.module.internal.js.JsListeners;
+import dev.thalweg.web.module.internal.js.PageEvents;
+import dev.thalweg.web.module.internal.store.JsStore;
+import dev.thalweg.web.module.internal.store.TabRecord;
+import org.jspecify.annotations.Nullable;
+import org.teavm.jso.JSBody;
+import org.teavm.jso.JSFunctor;
+import org.teavm.jso.JSObject;
+
+/** Tells a client whether one of its documents has unsent work, and connects that document to {@code stores/work.ts}. */
+final class WorkHooks {
+    private final JsClient client;
+    private final JsContainer document;
+    /* Whether the page has work for the document beside its edits, such as a typed value. */
+    private boolean unsaved;
+    /* Whether the document has had a connection, or has failed to get one. */
+    private boolean reconnects;
+    private boolean asks;
+    @JSFunctor
+    private interface Flag extends JSObject {
+        void set(boolean value);
+    }
+
+    @JSFunctor
+    private interface Watch extends JSObject {
+        void start(JSObject listener);
+    }
+
+    @JSFunctor
+    private interface IdTest extends JSObject {
+        boolean test(String userId);
+    }
+
+    @JSFunctor
+    private interface Owner extends JSObject {
+        JSObject get();
+    }
+
+    @JSFunctor
+    private interface OwnerTest extends JSObject {
+        boolean test(JSObject owner);
+    }
+
+    @JSFunctor
+    private interface Condition extends JSObject {
+        boolean holds();
+    }
+
+    private WorkHooks(JsClient client, JsContainer document) {
+        this.client = client;
+        this.document = document;
+        reconnects = document.container().connectionState() == ConnectionState.CONNECTED;
+    }
+
+    /** Makes a document one of a client. */
+    static void install(JsClient client, JsContainer document) {
+        WorkHooks hooks = new WorkHooks(client, document);
+        document.client = client;
+        Subscription unused = document.container().subscribe(event -> {
+            if (event instanceof ContainerEvent.Dirty || event instanceof ContainerEvent.Saved
+                    || event instanceof ContainerEvent.Closed || event instanceof ContainerEvent.Attached) {
+                hooks.report();
+            } else if (event instanceof ContainerEvent.ReconnectScheduled) {
+                hooks.reconnects = true;
+            } else if (event instanceof ContainerEvent.ConnectionChanged change
+                    && change.state() == ConnectionState.CONNECTED) {
+                if (!tellConnected(client, document, hooks.reconnects) && client.senders != null) {
+                    client.senders.connected(hooks.reconnects);
+                }
+                hooks.reconnects = true;
+            }
+        });
+        Subscription unusedAsWell = document.uploads.listeners.add(uploading -> hooks.report());
+        define(document, client, value -> {
+            hooks.unsaved = value;
+            hooks.report();
+        }, hooks::watchUnsendable, id -> client.user.owner(id) == null);
+        defineKeeping(document, () -> {
+            JsonObject owner = document.user == null ? null : document.user.owner();
+            return owner == null ? Js.undefined() : Js.out(owner);
+        }, owner -> document.user == null
+                || Js.value(owner, "owner") instanceof JsonObject claim && document.user.owns(claim),
+                hooks::keepShown, () -> document.left);
+        hooks.report();
+    }
+
+    private void report() {
+        Container container = document.container();
+        // The listener keeps the document in memory, so one that is only read gets none.
+        if (!asks && !client.isInMemory() && (container.dirty() || document.uploads.any())) {
+            asks = true;
+            document.question = PageEvents.askBeforeLeaving(document, document.unsent::isAtRisk);
+        }
+        client.user.setWorking(this, container.documentId(),
+                !container.disposed() && (container.dirty() || document.uploads.any() || unsaved));
+    }
+
+    private void keepShown(JSObject edits) {
+        TabRecord tab = document.tab;
+        if (tab != null && Js.missing(edits)) {
+            tab.withhold();
+        } else if (tab != null && Js.value(edits, "edits") instanceof JsonArray shown) {
+            tab.setShown(shown);
+        }
+    }
+
+    private void watchUnsendable(JSObject listener) {
+        JsStore store = document.store;
+        if (store != null && !document.container().disposed()) {
+            store.watchUnsendable(work -> tell(listener, toJs(work)));
+        }
+    }
+
+    private JSObject toJs(@Nullable ReturnedWork<Container> work) {
+        return work == null ? Js.undefined() : work(document.sibling(work.document()), JsStore.edits(work.edits()),
+                work.reason(), JsListeners.function(work::dismiss));
+    }
+
+    @JSBody(params = {"seen", "edits", "reason", "dismiss"}, script = """
+            return {document: seen, edits: edits, reason: reason, dismiss: dismiss};""")
+    private static native JSObject work(Object seen, JSObject edits, String reason, JSObject dismiss);
+
+    /* The store is about to write. */
+    @JSBody(params = {"listener", "work"}, script = "queueMicrotask(function() { listener(work); });")
+    private static native void tell(JSObject listener, JSObject work);
+
+    /* Returns whether stores/backlog.ts listens. */
+    @JSBody(params = {"client", "container", "again"}, script = """
+            var listener = client[Symbol.for('thalweg.connected')];
+            if (listener) listener(container, again);
+            return !!listener;""")
+    private static native boolean tellConnected(Object client, Object container, boolean again);
+
+    @JSBody(params = {"container", "client", "flag", "watch", "changes"}, script = """
+            container[Symbol.for('thalweg.work')] =
+              {client: client, setUnsaved: flag, watchUnsendable: watch, isChangingId: changes};""")
+    private static native void define(Object container, Object client, Flag flag, Watch watch, IdTest changes);
+
+    @JSBody(params = {"container", "owner", "owns", "keep", "left"}, script = """
+            Object.assign(container[Symbol.for('thalweg.work')],
+              {owner: owner, owns: owns, keepShown: keep, keepNothing: function() { keep(); }, isLeft: left});""")
+    private static native void defineKeeping(Object container, Owner owner, OwnerTest owns, Watch keep, Condition left);
+}

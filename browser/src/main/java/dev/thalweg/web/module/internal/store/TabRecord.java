@@ -1,0 +1,259 @@
+package dev.thalweg.web.module.internal.store;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.container.internal.device.TabWork;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Platform;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.MessageBody;
+import dev.thalweg.replication.internal.DeviceStore;
+import dev.thalweg.replication.internal.StoreUser;
+import dev.thalweg.web.module.internal.js.PageEvents;
+import dev.thalweg.web.module.internal.local.TextStore;
+import dev.thalweg.web.platform.BrowserStorage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.teavm.jso.JSBody;
+import org.teavm.jso.JSObject;
+
+/** Keeps the unsaved work of a container without a store in the session storage, for the next page of the tab. */
+/*
+ * The key exists from the first unsaved edit on. So if it is missing later, the application has cleared the storage at a
+ * logout, and the work must not be written again.
+ *
+ * A duplicated tab gets a copy of the storage. The page holds a lock with the name of the key, so that the duplicate leaves
+ * the record alone. If two tabs take it nevertheless, the ids of its batches keep these from being applied twice.
+ */
+public final class TabRecord {
+    private static final int WRITE_MILLIS = 1_000;
+    /* A page that has just ended may still have its lock. */
+    private static final int LOCK_MILLIS = 1_000;
+
+    private final Place place;
+    private final Container container;
+    private final String key;
+    private final TabWork work;
+    private final Subscription events;
+    private JsonArray shown = JsonArray.of();
+    private @Nullable Subscription timer;
+    private @Nullable JSObject lock;
+    private boolean scheduled;
+    /* Whether there was work at the last attempt to write, and whether the key was set. */
+    private boolean existed;
+    private boolean written;
+    /* Whether the present work must stay out of the storage. */
+    private boolean withheld;
+    private boolean ending;
+    private boolean ended;
+
+    /** Where the tab keeps the work of one opening of a document. */
+    public static final class Place {
+        private final Platform platform;
+        private final String prefix;
+        private final StoreUser user;
+
+        public Place(Platform platform, String tenant, String documentId, StoreUser user) {
+            this.platform = platform;
+            this.user = user;
+            prefix = "thalweg/" + DeviceStore.key("tab", tenant, documentId) + "/";
+        }
+
+        /** Follows a container, after it has taken over what earlier pages of its user have left. */
+        public void open(Container loaded, Outcome<TabRecord> outcome) {
+            List<String> keys = new ArrayList<>();
+            List<JsonObject> records = new ArrayList<>();
+            List<JsonObject> owners = new ArrayList<>();
+            for (String key : leftKeys(prefix)) {
+                JsonObject record = read(key);
+                if (record.get("user") instanceof JsonObject owner && TabWork.isKnown(record)) {
+                    keys.add(key);
+                    records.add(record);
+                    owners.add(owner);
+                }
+            }
+            List<String> taken = new ArrayList<>();
+            List<JsonObject> own = new ArrayList<>();
+            Runnable restore = () -> TabWork.restore(loaded, own, Outcome.then(
+                    TextStore.releasing(() -> taken.forEach(key -> setInUse(key, false)), outcome), container -> {
+                        taken.forEach(key -> store(key, null));
+                        outcome.succeeded(new TabRecord(this, container));
+                    }));
+            user.identify(owners, null, () -> DeviceStore.inTurn(keys, (key, next) -> {
+                int index = keys.indexOf(key);
+                claim(key, user.owns(owners.get(index)), claimed -> {
+                    if (claimed) {
+                        taken.add(key);
+                        own.add(records.get(index));
+                    }
+                    next.succeeded(true);
+                });
+            }, DeviceStore.always(restore)));
+        }
+
+        private static void claim(String key, boolean wanted, Consumer<Boolean> result) {
+            if (!wanted) {
+                result.accept(false);
+                return;
+            }
+            DatabaseStore.isFree(key, LOCK_MILLIS, free -> result.accept(free && setInUse(key, true)));
+        }
+
+        private static JsonObject read(String key) {
+            try {
+                return JsonCasts.object(JsonValue.parse(String.valueOf(BrowserStorage.get(key)), MessageBody.CONTENTS),
+                        key);
+            } catch (ProtocolException e) {
+                return JsonObject.EMPTY;
+            }
+        }
+    }
+
+    private TabRecord(Place place, Container container) {
+        this.place = place;
+        this.container = container;
+        key = place.prefix + place.platform.ids().uuid();
+        work = new TabWork(container, this::changed);
+        events = PageEvents.onVisibility((hidden, pageEnds) -> {
+            ending = pageEnds;
+            if (hidden && exists()) {
+                container.flush();
+            }
+            write();
+        });
+        write();
+    }
+
+    public Container container() {
+        return container;
+    }
+
+    /** Ends this record, and returns that of the container which replaces this one's. */
+    public TabRecord continueIn(Container next) {
+        end(true);
+        return new TabRecord(place, next);
+    }
+
+    /** Sets the edits that the document lacks and that the page shows, beside the returned work. */
+    public void setShown(JsonArray edits) {
+        shown = edits;
+        changed();
+    }
+
+    /** Keeps nothing until the present work is saved, because it has a secret. */
+    public void withhold() {
+        withheld = true;
+        write();
+    }
+
+    /** @param discard whether the record is deleted. Otherwise the next opening takes it, also in this page */
+    public void end(boolean discard) {
+        withheld |= discard;
+        ending = true;
+        write();
+        ended = true;
+        events.cancel();
+        setInUse(key, false);
+    }
+
+    private boolean exists() {
+        return work.exists() || shown.size() > 0;
+    }
+
+    private void changed() {
+        if (scheduled || ended) {
+            return;
+        }
+        if (ending || existed != exists()) {
+            scheduled = true;
+            place.platform.timers().afterTurn(() -> {
+                scheduled = false;
+                write();
+            });
+        }
+        writeLater();
+    }
+
+    private void writeLater() {
+        if (timer == null && (lock != null || withheld || exists())) {
+            timer = place.platform.timers().schedule(WRITE_MILLIS, () -> {
+                timer = null;
+                withheld &= exists();
+                write();
+                // Between the keys of a typist, the lock stays.
+                if (!written) {
+                    setLocked(false);
+                }
+            });
+        }
+    }
+
+    private void write() {
+        if (ended) {
+            return;
+        }
+        withheld |= written && BrowserStorage.get(key) == null;
+        existed = exists();
+        JsonObject owner = existed && !withheld ? place.user.owner() : null;
+        if (owner != null) {
+            setInUse(key, true);
+            // If the storage is full, it still has the earlier edits.
+            written |= store(key, work.record(owner, shown));
+        } else if (written) {
+            written = false;
+            store(key, null);
+        }
+        // A lock would keep the page out of the browser's back/forward cache.
+        if (written || ending) {
+            setLocked(!ending);
+        }
+    }
+
+    private void setLocked(boolean locked) {
+        JSObject held = lock;
+        if (locked && held == null) {
+            lock = hold(key);
+        } else if (!locked && held != null) {
+            lock = null;
+            JsStore.call(held, held);
+        }
+    }
+
+    /* Returns the function that releases the lock. Insecure origins have no locks. */
+    @JSBody(params = "name", script = """
+            var release, released = new Promise(function(resolve) { release = resolve; });
+            if (navigator.locks) navigator.locks.request(name, function() { return released; }).catch(function() {});
+            return function() { release(); };""")
+    private static native JSObject hold(String name);
+
+    /* Returns false if the storage is full or forbidden. */
+    @JSBody(params = {"key", "value"}, script = """
+            try {
+              if (value === null) sessionStorage.removeItem(key); else sessionStorage.setItem(key, value);
+              return true;
+            } catch (e) { return false; }""")
+    private static native boolean store(String key, @Nullable String value);
+
+    /* Returns whether it was not in use. The set is global, because a page can have several programs of the package. */
+    @JSBody(params = {"key", "used"}, script = """
+            var name = Symbol.for('thalweg.tab'), keys = globalThis[name] = globalThis[name] || new Set();
+            var wasFree = !keys.delete(key);
+            if (used) keys.add(key);
+            return wasFree;""")
+    private static native boolean setInUse(String key, boolean used);
+
+    @JSBody(params = "prefix", script = """
+            var used = globalThis[Symbol.for('thalweg.tab')];
+            try {
+              return Object.keys(sessionStorage).filter(function(key) {
+                return key.startsWith(prefix) && !(used && used.has(key));
+              });
+            } catch (e) { return []; }""")
+    private static native String[] leftKeys(String prefix);
+}

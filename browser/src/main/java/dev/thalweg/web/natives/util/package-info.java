@@ -1,5 +1,0 @@
-/** Substitutes for classes of {@code java.util} that compile to less code than TeaVM's. */
-@NullMarked
-package dev.thalweg.web.natives.util;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,112 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.container.DeferredEdit;
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.protocol.internal.Rejection;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the batch that the service defers, and takes it back if the application asks for that. */
+/*
+ * The nack names no batch, and can overtake acknowledgements. After a failed write, the service itself does not know what it
+ * has stored. So the oldest pending batch is reported, but it is withdrawn only when the connection that sent it has left
+ * without an acknowledgement.
+ */
+final class Deferrals {
+    final DeferredEdits listeners = new DeferredEdits();
+    private final ContainerRuntime container;
+    /* The id of the reported batch, or null. */
+    private @Nullable String batchId;
+    private String reason = "";
+    private int attempts;
+    private boolean discarding;
+
+    Deferrals(ContainerRuntime container) {
+        this.container = container;
+    }
+
+    /** Called when a nack that says "try again" has ended the connection. */
+    void deferred(String text) {
+        PendingBatch first = oldest();
+        if (first == null || first.clientId() == null || container.disposed()) {
+            return;
+        }
+        String id = first.resubmissionId("");
+        if (!id.equals(batchId)) {
+            batchId = id;
+            attempts = 0;
+            discarding = false;
+        }
+        attempts++;
+        reason = text;
+        if (first.parts.size() > 1) {
+            // Only one of them may be the cause. They stay joined at first, because the cause may be the rate of messages.
+            if (attempts >= DeferredEdits.PERSISTENT) {
+                container.submissions.separate(first.parts.size());
+            }
+            return;
+        }
+        List<UnsentEdit> edits = new ArrayList<>();
+        for (PendingOp operation : first.operations) {
+            if (!operation.automatic()) {
+                edits.add(PendingOp.unsent(operation, text));
+            }
+        }
+        tell(new DeferredEdit(text, attempts, edits, () -> container.services.timers().schedule(0, () -> discard(id))));
+        hurry();
+    }
+
+    /** Ends the report if the batch is no longer pending, or waits for another reason. */
+    void update() {
+        PendingBatch first = batchId == null ? null : oldest();
+        if (batchId != null && (first == null || !first.resubmissionId("").equals(batchId) || container.disposed()
+                || container.readOnly())) {
+            batchId = null;
+            discarding = false;
+            tell(null);
+        }
+    }
+
+    /**
+     * Called on a new connection, before the pending batches are sent again.
+     *
+     * @return whether a batch was withdrawn, so that listeners have run
+     */
+    boolean withdrawIfDue() {
+        PendingBatch first = oldest();
+        if (!discarding || first == null || !first.resubmissionId("").equals(batchId) || first.parts.size() > 1
+                || container.deltas.held() || container.quorum.member(String.valueOf(first.clientId())) != null) {
+            return false;
+        }
+        discarding = false;
+        Withdrawing.run(container, new Rejection(reason, null, "discarded"));
+        return true;
+    }
+
+    private void discard(String id) {
+        discarding |= id.equals(batchId);
+        hurry();
+    }
+
+    /* The delay before the next connection can be half a minute. */
+    private void hurry() {
+        if (discarding && container.connection.wanted) {
+            container.connection.connect();
+        }
+    }
+
+    /* Cancelled operations are sent before the batches, but were not deferred. */
+    private @Nullable PendingBatch oldest() {
+        PendingState pending = container.submissions.pending;
+        return pending.cancelled.isEmpty() ? pending.batches.peekFirst() : null;
+    }
+
+    private void tell(@Nullable DeferredEdit edit) {
+        try {
+            listeners.tell(edit);
+        } catch (Throwable e) {
+            container.events.failed(e);
+        }
+    }
+}

@@ -1,0 +1,284 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.DeletingKernel;
+import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.RemovingKernel;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reasons;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the pending edits that a message of another client makes ineffective, and passes them to {@link Returns}. The
+ * message has deleted their place in a data structure, or the last handle that leads to their data structure.
+ */
+/*
+ * The cost follows what the message has erased. Only if that leads to a channel with pending edits is the document searched
+ * for another handle.
+ */
+public final class DeletedWork {
+    private final ContainerRuntime container;
+    private final Returns returns;
+    /* Includes the channels that have pending edits and are no initial objects. */
+    private final Set<Channel> edited = new LinkedHashSet<>();
+    /* The channels that the current message has changed, and those of them in which it may have deleted a place. */
+    private final Map<Channel, EarlierView> views = new LinkedHashMap<>();
+    private final List<Channel> deletedIn = new ArrayList<>();
+    /* The late edits of the current withdrawal. */
+    private final Set<ChannelOperation> withdrawn = new HashSet<>();
+    /* The channels to which the initial objects lead, or null if they have to be found again. */
+    private @Nullable Set<Channel> reachable;
+
+    DeletedWork(ContainerRuntime container, Returns returns) {
+        this.container = container;
+        this.returns = returns;
+    }
+
+    /** Called when a channel gets its first pending edit. */
+    void edited(Channel channel) {
+        edited.add(channel);
+    }
+
+    /** Called before an operation of another client is applied to a channel. */
+    void receiving(Channel channel) {
+        if (returns.watches() && !views.containsKey(channel) && (channel.pendingCount() > 0 || editsBehindHandles())) {
+            EarlierView view = ChannelDriver.earlierView(channel.object(), container.sequenceNumber());
+            if (view != null) {
+                views.put(channel, view);
+            }
+        }
+    }
+
+    /** Called after that. */
+    void received(Channel channel) {
+        if (!views.containsKey(channel)) {
+            return;
+        }
+        DeletingKernel kernel = ChannelDriver.deleting(channel.object());
+        if (kernel != null && channel.pendingCount() > 0 && channel.quarantine() == null && !deletedIn.contains(channel)
+                && kernel.hasDeleted(container.sequenceNumber())) {
+            deletedIn.add(channel);
+        }
+        // A later operation of the same message may put the place back. Only the first of these tasks finds work.
+        container.inbound.afterMessage(this::finish);
+    }
+
+    /** Sets the late edits, which are returned as a rejection instead. */
+    void withdrawing(List<ChannelOperation> operations) {
+        withdrawn.clear();
+        withdrawn.addAll(operations);
+    }
+
+    /** Returns the channels to which the handles in a value lead, directly or through others. */
+    List<Channel> behindHandles(JsonValue value) {
+        return withTargets(targets(value));
+    }
+
+    /** Makes the tests of the edits that were found look at the present state. */
+    public void renew() {
+        reachable = null;
+    }
+
+    /** Returns those edits of this container whose place it shows, but its replacement does not. */
+    List<PendingOp.Edit> missingIn(ContainerRuntime replacement, List<PendingOp.Edit> edits) {
+        DeletedWork later = replacement.submissions.returns.deletions;
+        renew();
+        later.renew();
+        List<PendingOp.Edit> missing = new ArrayList<>();
+        for (PendingOp.Edit edit : edits) {
+            Channel channel = replacement.stores.resolve(edit.owner().path());
+            if (channel != null && (ChannelDriver.positional(channel.object()) == null
+                    ? later.lacksPlace(channel, edit.operation()) : later.isDetached(channel))
+                    && !lacksPlace(edit.owner(), edit.operation())) {
+                missing.add(edit);
+            }
+        }
+        return missing;
+    }
+
+    /** Returns those of some pending edits that have a place now, or that have none. */
+    List<PendingOp> select(List<PendingOp> operations, boolean placed) {
+        renew();
+        List<PendingOp> selected = new ArrayList<>(operations);
+        selected.removeIf(each -> !(each instanceof PendingOp.Edit edit) || edit.automatic()
+                || lacksPlace(edit.owner(), edit.operation()) == placed);
+        return selected;
+    }
+
+    /** Returns the ids of the pending batches with an edit that has no place. */
+    Set<@Nullable String> unplacedBatches() {
+        renew();
+        Set<@Nullable String> ids = new HashSet<>();
+        for (PendingBatch batch : container.submissions.pending.batches) {
+            for (PendingOp operation : batch.operations) {
+                if (operation instanceof PendingOp.Edit edit && lacksPlace(edit.owner(), edit.operation())) {
+                    ids.add(batch.batchId);
+                }
+            }
+        }
+        return ids;
+    }
+
+    /** Returns whether a batch edits a data structure to which no handle leads, as of the last {@link #renew}. */
+    boolean editsDetached(PendingBatch batch) {
+        for (PendingOp operation : batch.operations) {
+            if (operation instanceof PendingOp.Edit edit && !container.initial.all().containsValue(edit.owner())
+                    && isDetached(edit.owner())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean lacksPlace(Channel channel, ChannelOperation operation) {
+        DeletingKernel kernel = channel.quarantine() == null ? ChannelDriver.deleting(channel.object()) : null;
+        return kernel != null && kernel.lacksPlace(operation)
+                || !container.initial.all().containsValue(channel) && isDetached(channel);
+    }
+
+    /** Returns whether a channel that is no initial object has pending edits. */
+    boolean editsBehindHandles() {
+        for (Iterator<Channel> channels = edited.iterator(); channels.hasNext();) {
+            Channel channel = channels.next();
+            if (channel.pendingCount() > 0 && !container.initial.all().containsValue(channel)) {
+                return true;
+            }
+            channels.remove();
+        }
+        return false;
+    }
+
+    private void finish() {
+        if (views.isEmpty()) {
+            return;
+        }
+        Map<Channel, EarlierView> before = new LinkedHashMap<>(views);
+        List<Channel> channels = new ArrayList<>(deletedIn);
+        views.clear();
+        deletedIn.clear();
+        before.values().forEach(EarlierView::close);
+        before.keySet().removeIf(channel -> channel.quarantine() != null);
+        for (Channel channel : channels) {
+            DeletingKernel kernel = before.containsKey(channel) ? ChannelDriver.deleting(channel.object()) : null;
+            if (kernel != null) {
+                kernel.findDeleted(container.sequenceNumber(), pending(channel),
+                        (operation, missing) -> found(channel, operation, missing, before));
+            }
+        }
+        if (editsBehindHandles()) {
+            findDetached(before);
+        }
+    }
+
+    private void findDetached(Map<Channel, EarlierView> before) {
+        Set<Channel> erased = new LinkedHashSet<>();
+        before.values().forEach(view -> view.findErased((value, now) -> {
+            Set<Channel> targets = targets(value);
+            if (now != null && !targets.isEmpty()) {
+                targets.removeAll(targets(now));
+            }
+            erased.addAll(targets);
+        }));
+        renew();
+        for (Channel channel : withTargets(erased)) {
+            if (channel.pendingCount() > 0 && isDetached(channel) && !returns.has(channel)) {
+                for (ChannelOperation operation : pending(channel)) {
+                    if (!operation.automatic()) {
+                        found(channel, operation, () -> isDetached(channel), before);
+                    }
+                }
+                returns.complete(channel);
+            }
+        }
+    }
+
+    private void found(Channel channel, ChannelOperation operation, BooleanSupplier missing,
+            Map<Channel, EarlierView> before) {
+        returns.deleted(new UnsentEdit(channel.path(), operation.toJson(), Reasons.placeDeleted()),
+                () -> !withdrawn.contains(operation) && missing.getAsBoolean(), before);
+    }
+
+    private List<ChannelOperation> pending(Channel channel) {
+        List<ChannelOperation> pending = new ArrayList<>();
+        container.submissions.forEach(operation -> {
+            if (operation instanceof PendingOp.Edit edit && edit.owner() == channel) {
+                pending.add(edit.operation());
+            }
+        });
+        return pending;
+    }
+
+    /** Returns whether no handle leads to a channel, as of the last {@link #renew}. */
+    public boolean isDetached(Channel channel) {
+        if (reachable == null) {
+            reachable = new HashSet<>(withTargets(container.initial.all().values()));
+        }
+        return !reachable.contains(channel);
+    }
+
+    /* Returns some channels, and all to which their handles lead after the pending edits. */
+    private List<Channel> withTargets(Collection<Channel> from) {
+        List<Channel> all = new ArrayList<>(from);
+        Set<Channel> known = new HashSet<>(all);
+        for (int i = 0; i < all.size(); i++) {
+            for (Channel target : targets(all.get(i))) {
+                if (known.add(target)) {
+                    all.add(target);
+                }
+            }
+        }
+        return all;
+    }
+
+    /* Most channels are texts without handles, as those of a board's cards. A search must not load or copy them all. */
+    private Set<Channel> targets(Channel channel) {
+        boolean sequenced = channel.pendingCount() == 0 && channel.changedAt() >= 0;
+        if (sequenced && channel.changedAt() < channel.withoutHandlesAt) {
+            return targets(List.of());
+        }
+        SharedObject<?, ?> object = channel.isDeferred() && !EncodedHandles.mayBeIn(channel.unread()) ? null
+                : channel.object();
+        JsonValue content = JsonObject.EMPTY;
+        if (object != null && channel.quarantine() == null) {
+            RemovingKernel kernel = channel.removing();
+            JsonValue expected = kernel == null ? null : kernel.expected();
+            content = expected == null ? object.snapshot() : expected;
+        }
+        List<Handle> handles = EncodedHandles.in(content);
+        channel.withoutHandlesAt = sequenced && handles.isEmpty() ? container.sequenceNumber() : 0;
+        return targets(handles);
+    }
+
+    private Set<Channel> targets(JsonValue value) {
+        return targets(EncodedHandles.in(value));
+    }
+
+    private Set<Channel> targets(List<Handle> handles) {
+        Set<Channel> targets = new LinkedHashSet<>();
+        for (Handle handle : handles) {
+            Channel channel = container.stores.resolve(handle.path());
+            DataStore store = channel != null ? null : container.stores.all().get(handle.path().substring(1));
+            if (channel != null) {
+                targets.add(channel);
+            } else if (store != null) {
+                targets.addAll(store.channels().values());
+            }
+        }
+        return targets;
+    }
+}

@@ -1,0 +1,49 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.dds.internal.Marks;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.MessageBody;
+import org.jspecify.annotations.Nullable;
+
+/** The {@link Marks} of a pending edit, which all its resubmissions share. They are the last member of its envelope. */
+public final class EditMarks {
+    private static final String MEMBER = ",\"marks\":";
+
+    JsonObject value;
+
+    EditMarks(JsonObject value) {
+        this.value = value;
+    }
+
+    /** Returns the marks in an envelope. */
+    public static JsonObject in(JsonObject envelope) {
+        return envelope.get("marks") instanceof JsonObject marks ? marks : JsonObject.EMPTY;
+    }
+
+    /** Returns the marks in an envelope that {@link #addTo} has returned. */
+    static EditMarks in(String envelope) {
+        try {
+            // An envelope without marks ends with the type of its operation.
+            return new EditMarks(!envelope.endsWith("\"op\"}}}")
+                    && JsonValue.parse(envelope, MessageBody.CONTENTS) instanceof JsonObject json
+                            ? in(json) : JsonObject.EMPTY);
+        } catch (ProtocolException e) {
+            return new EditMarks(JsonObject.EMPTY);
+        }
+    }
+
+    /** Returns an envelope with these marks. */
+    String addTo(String envelope) {
+        return value.size() == 0 ? envelope
+                : envelope.substring(0, envelope.length() - 1) + MEMBER + value.toJson() + "}";
+    }
+
+    /** Returns the code with which the edit is to be returned, or null. */
+    @Nullable
+    String late() {
+        return value.get(Marks.LATE) instanceof JsonString code ? code.value() : null;
+    }
+}

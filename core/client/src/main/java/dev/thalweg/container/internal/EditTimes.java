@@ -1,0 +1,59 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.dds.internal.OperationContext;
+import dev.thalweg.json.JsonValue;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** When a channel and its places were last edited, as far as an operation can have missed that. */
+final class EditTimes {
+    /** The latest edits of one thing. */
+    static final class Latest {
+        private String clientId = "";
+        private int sequenceNumber;
+        /* That of the latest edit of another client than this one. */
+        private int otherAt;
+        private @Nullable JsonValue value;
+
+        void note(OperationContext context) {
+            otherAt = byOtherThan(context.clientId());
+            clientId = context.clientId();
+            sequenceNumber = context.sequenceNumber();
+        }
+
+        /** Returns the sequence number of the latest edit that a client has not made, or 0. */
+        int byOtherThan(String author) {
+            return clientId.equals(author) ? otherAt : sequenceNumber;
+        }
+    }
+
+    /** The edits of the channel that add or change content. */
+    final Latest content = new Latest();
+    /* Oldest first. */
+    private final Map<Object, Latest> places = new LinkedHashMap<>();
+
+    /** Notes a write, and forgets those up to a sequence number. */
+    void note(Object place, @Nullable JsonValue value, OperationContext context, int seenByAll) {
+        Iterator<Latest> oldest = places.values().iterator();
+        while (oldest.hasNext() && oldest.next().sequenceNumber <= seenByAll) {
+            oldest.remove();
+        }
+        Latest latest = places.remove(place);
+        latest = latest == null ? new Latest() : latest;
+        latest.note(context);
+        latest.value = value;
+        places.put(place, latest);
+        if (value != null) {
+            content.note(context);
+        }
+    }
+
+    /** Returns whether another client has written to a place after a sequence number, and it now lacks a value. */
+    boolean isChanged(Object place, @Nullable JsonValue value, String author, int seen) {
+        Latest latest = places.get(place);
+        return latest != null && latest.byOtherThan(author) > seen && !Objects.equals(latest.value, value);
+    }
+}

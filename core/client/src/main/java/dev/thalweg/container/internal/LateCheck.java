@@ -1,0 +1,112 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.dds.internal.Effects;
+import dev.thalweg.dds.internal.Marks;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides whether one operation destroys what its author has not seen. Clients and the service use the same rules. */
+public class LateCheck implements Effects {
+    /** The codes of the rejections. */
+    static final String REMOVAL = "late-removal";
+    static final String MOVE = "late-move";
+    static final String WRITE = "late-write";
+
+    /** What the author of an operation has not seen. */
+    public interface Missed {
+        /** Returns whether there can be anything. */
+        boolean any();
+
+        /** Returns whether another client has written to a place, which now lacks a value. Null is that of an empty place. */
+        boolean isChanged(Channel channel, Object place, @Nullable JsonValue value);
+
+        /** Returns whether another client has edited a channel. */
+        boolean isEdited(Channel channel);
+    }
+
+    private final Channel channel;
+    private final JsonObject marks;
+    private final Missed missed;
+    private final Channel edited;
+    /* The channels with missed edits to which the operation removes a handle. */
+    private final List<Channel> endangered = new ArrayList<>(0);
+    private @Nullable String code;
+
+    /** @param edited the same channel in the container that shows the operation's effect */
+    public LateCheck(Channel channel, JsonObject marks, Missed missed, Channel edited) {
+        this.edited = edited;
+        this.channel = channel;
+        this.marks = marks;
+        this.missed = missed;
+    }
+
+    /** Returns the text of a rejection for its author. */
+    public static String reason(String code) {
+        return code.equals(WRITE) ? "Another user has changed this value in the meantime"
+                : code.equals(MOVE) ? "Another user has moved or removed the destination of this move"
+                        : "Another user has edited what this change would remove";
+    }
+
+    /** Returns why the operation must not be stored, or null. Its whole batch must have been applied. */
+    public @Nullable String code() {
+        for (Channel each : endangered) {
+            if (code == null && isDetached(each)) {
+                code = REMOVAL;
+            }
+        }
+        return code;
+    }
+
+    /** Returns whether no handle leads to a channel after the batch. */
+    public boolean isDetached(Channel endangered) {
+        return edited.lacksHandleTo(endangered.path());
+    }
+
+    @Override
+    public boolean isLate() {
+        return missed.any();
+    }
+
+    @Override
+    public boolean isUnseen(Object place) {
+        return missed.isChanged(channel, place, null);
+    }
+
+    @Override
+    public void writes(Object place, @Nullable JsonValue value) {
+        if (marks.has(Marks.FORM) && missed.isChanged(channel, place, value)) {
+            code = WRITE;
+        }
+    }
+
+    @Override
+    public void replaces(Object place, @Nullable JsonValue value) {
+        if (value != null && checksRemovals()) {
+            for (Channel behind : channel.behindHandles(value)) {
+                if (isUnseen(place) || missed.isEdited(behind)) {
+                    endangered.add(behind);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void removes(Object place, @Nullable JsonValue value) {
+        if (value != null && checksRemovals() && isUnseen(place)) {
+            code = REMOVAL;
+        }
+        replaces(place, value);
+    }
+
+    @Override
+    public void strands() {
+        code = MOVE;
+    }
+
+    private boolean checksRemovals() {
+        return code == null && isLate() && !marks.has(Marks.REPEATED);
+    }
+}

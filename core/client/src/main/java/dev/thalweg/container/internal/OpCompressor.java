@@ -1,0 +1,118 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.bytes.Utf8;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
+import dev.thalweg.json.internal.Fault;
+import dev.thalweg.lz4.internal.Lz4Frame;
+import dev.thalweg.protocol.MessageType;
+import dev.thalweg.storage.internal.Blobs;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compresses large messages in the format of Fluid's clients. The envelope is the only element of a JSON array, which
+ * is compressed and encoded in base64 as {@code {"packedContents":…}}. If the result is still too large, it is split
+ * into chunks, each of which is a message.
+ */
+public final class OpCompressor {
+    /** Decompresses frames within a limit of memory. */
+    public interface Meter {
+        /** Returns the text in a frame, if there is memory for parsing it. */
+        String unpack(byte[] frame) throws ProtocolException;
+    }
+
+    /** The only algorithm, with its name in {@code compression}. */
+    static final String LZ4 = "lz4";
+
+    /** The number of characters from which Fluid's clients compress messages. */
+    static final int COMPRESS_FROM = 614_400;
+
+    /** The number of characters per chunk in Fluid's clients. */
+    static final int CHUNK = 204_800;
+
+    /** The maximum size of a decompressed message in bytes. */
+    public static final int MAX_UNPACKED = 64 << 20;
+
+    /** If the service's message size does not permit chunks of this size, messages are not split. */
+    private static final int MIN_CHUNK = 1_024;
+
+    private static final String PACKED = "packedContents";
+
+    private OpCompressor() {}
+
+    /**
+     * Returns the maximum number of characters per chunk for a maximum message size, or 0 if messages cannot be split.
+     */
+    static int chunk(int maxMessageSize) {
+        int room = Math.min(CHUNK, maxMessageSize - 2 * OutboundMessage.ENVELOPE);
+        return room < MIN_CHUNK ? 0 : room;
+    }
+
+    /**
+     * Compresses an envelope.
+     *
+     * @param metadata the metadata of the message, or null
+     * @param chunk    the maximum number of characters per chunk
+     * @return one compressed message, or two or more chunks
+     */
+    static List<OutboundMessage> pack(String envelope, @Nullable RawJson metadata, int chunk) {
+        byte[] packed = Lz4Frame.encode(Utf8.encode("[" + envelope + "]"));
+        String contents = "{\"" + PACKED + "\":\"" + Blobs.encode(packed) + "\"}";
+        if (contents.length() <= chunk) {
+            return List.of(new OutboundMessage(MessageType.OP, RawJson.of(new JsonString(contents)), metadata, LZ4));
+        }
+        List<OutboundMessage> messages = new ArrayList<>();
+        // The service reads the id of a batch only from the metadata of a message.
+        boolean named = metadata != null && metadata.text().contains("\"batchId\"");
+        int total = (contents.length() + chunk - 1) / chunk;
+        for (int id = 1; id <= total; id++) {
+            String slice = contents.substring((id - 1) * chunk, Math.min(contents.length(), id * chunk));
+            String chunked = "{\"type\":\"chunkedOp\",\"contents\":{\"chunkId\":" + id + ",\"contents\":"
+                    + new JsonString(slice).toJson() + ",\"totalChunks\":" + total;
+            if (id == total) {
+                chunked += ",\"originalCompression\":\"" + LZ4 + "\""
+                        + (metadata == null ? "" : ",\"originalMetadata\":" + metadata.text())
+                        + ",\"originalType\":\"component\"";
+            }
+            messages.add(OutboundMessage.of(MessageType.OP, chunked + "}}", id == total && named ? metadata : null));
+        }
+        return messages;
+    }
+
+    /** Returns whether contents are compressed. Some services drop the {@code compression} member of the message. */
+    static boolean packed(JsonObject contents) {
+        return contents.size() == 1 && contents.has(PACKED);
+    }
+
+    /**
+     * Returns the envelope in compressed contents.
+     *
+     * @throws ProtocolException if the contents are invalid or use another algorithm
+     */
+    static JsonObject unpack(JsonObject contents, @Nullable String compression, @Nullable Meter meter)
+            throws ProtocolException {
+        if (compression != null && !compression.equals(LZ4)) {
+            throw new ProtocolException(Fault.OPAQUE, "compression must be " + LZ4 + ", was " + compression);
+        }
+        byte[] frame;
+        try {
+            frame = Blobs.decode(contents.string(PACKED));
+        } catch (IllegalArgumentException e) {
+            throw new ProtocolException(PACKED + " must be base64: " + e.getMessage());
+        }
+        String text = meter == null ? Utf8.decode(Lz4Frame.decode(frame, MAX_UNPACKED)) : meter.unpack(frame);
+        JsonArray batch = JsonCasts.array(DeepContents.parse(text), PACKED);
+        if (batch.size() != 1) {
+            // Before grouping existed, the first message of a batch contained the contents of all. Fluid's 2.x clients
+            // do not do this.
+            throw new ProtocolException(Fault.OPAQUE, PACKED + " must hold one operation, has " + batch.size());
+        }
+        return JsonCasts.object(batch.get(0), PACKED);
+    }
+}

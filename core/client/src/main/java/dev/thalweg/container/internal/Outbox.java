@@ -1,0 +1,157 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.dds.Listener;
+import dev.thalweg.platform.Timers;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Collects the operations of one turn of the event loop and sends them as a batch: at the end of the turn, at the end
+ * of a transaction, or before the next message is processed, because all operations of a batch have the same reference
+ * sequence number.
+ */
+public final class Outbox {
+    /** How often all collected operations have been taken. */
+    int taken;
+    private final Timers timers;
+    private final Submissions submissions;
+    private List<PendingOp> turn = new ArrayList<>();
+    private boolean scheduled;
+    /* The size and number of the first operations of the turn. A resubmission needs no size, so it is counted late. */
+    private int bytes;
+    private int counted;
+    private int depth;
+    private int transactions;
+    private boolean inTransaction;
+
+    Outbox(Timers timers, Submissions submissions) {
+        this.timers = timers;
+        this.submissions = submissions;
+    }
+
+    /** Returns the number of collected operations. */
+    int size() {
+        return turn.size();
+    }
+
+    void forEach(Listener<PendingOp> visitor) {
+        turn.forEach(visitor::on);
+    }
+
+    /** Returns their size during a transaction, see {@link Submissions#bytesInBatch}. */
+    int bytes() {
+        while (counted < turn.size()) {
+            bytes += submissions.bytesInBatch(turn.get(counted++).knownText());
+        }
+        return bytes;
+    }
+
+    /** Returns the maximum number of bytes necessary to send an operation. */
+    static int bytes(PendingOp operation) {
+        return bytes(operation.knownText());
+    }
+
+    /** Returns the maximum number of bytes necessary to send an envelope. */
+    static int bytes(String envelope) {
+        return 3 * envelope.length() + OutboundMessage.ENVELOPE;
+    }
+
+    /** Returns whether a transaction is running or a batch is being resubmitted. */
+    boolean inBatch() {
+        return depth > 0;
+    }
+
+    /** Returns the number of the current outermost transaction, starting at 1, or 0 without one. */
+    int transaction() {
+        return inTransaction ? transactions : 0;
+    }
+
+    void add(PendingOp operation) {
+        turn.add(operation);
+        if (!scheduled && depth == 0) {
+            scheduled = true;
+            timers.afterTurn(() -> {
+                scheduled = false;
+                flush();
+            });
+        }
+    }
+
+    /** Sends the collected operations, except during a transaction. */
+    void flush() {
+        if (depth == 0 && !turn.isEmpty()) {
+            submissions.send(take(0), null, false);
+        }
+    }
+
+    /** Runs a transaction. If it throws, its operations are rolled back. */
+    void batch(Runnable edits) {
+        flush();
+        int start = turn.size();
+        boolean outermost = !inTransaction;
+        if (outermost) {
+            transactions++;
+            inTransaction = true;
+        }
+        depth++;
+        boolean done = false;
+        try {
+            edits.run();
+            done = true;
+        } finally {
+            if (!done) {
+                rollback(take(start));
+            }
+            depth--;
+            inTransaction = !outermost;
+            if (depth == 0 && !turn.isEmpty()) {
+                submissions.send(take(0), null, true);
+            }
+        }
+    }
+
+    /** Returns the operations that a task submits, without sending them. */
+    List<PendingOp> collect(Runnable edits) {
+        flush();
+        depth++;
+        try {
+            edits.run();
+        } finally {
+            depth--;
+        }
+        return take(0);
+    }
+
+    /** Removes and returns the collected operations from an index on. */
+    List<PendingOp> take(int from) {
+        if (from == 0) {
+            List<PendingOp> all = turn;
+            turn = new ArrayList<>();
+            taken++;
+            bytes = 0;
+            counted = 0;
+            return all;
+        }
+        List<PendingOp> tail = part(turn, from, turn.size());
+        while (counted > from) {
+            bytes -= submissions.bytesInBatch(turn.get(--counted).knownText());
+        }
+        turn = part(turn, 0, from);
+        return tail;
+    }
+
+    /** Returns a copy of a part of a list. List views would add more code to browser programs than this class has. */
+    public static <T> List<T> part(List<T> list, int from, int end) {
+        List<T> part = new ArrayList<>();
+        for (int i = from; i < end; i++) {
+            part.add(list.get(i));
+        }
+        return part;
+    }
+
+    private static void rollback(List<PendingOp> operations) {
+        for (int i = operations.size() - 1; i >= 0; i--) {
+            operations.get(i).owner().rollback(operations.get(i));
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.dds.internal.Effects;
+import dev.thalweg.dds.internal.OperationContext;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Notes where other clients edit, for the operations that have missed that. */
+public final class ReceivedEdits {
+    /** The marks of the operation that is being applied. */
+    JsonObject marks = JsonObject.EMPTY;
+
+    private final ContainerRuntime container;
+    private final LateCheck.Missed nothing = new Since("", Integer.MAX_VALUE, false);
+    /* While the service applies a batch that it checks: what its author has missed, and the checks so far. */
+    private LateCheck.Missed missed = nothing;
+    private final List<LateCheck> checks = new ArrayList<>();
+    /* Includes removals, which can take away the destination of a move. */
+    private final EditTimes.Latest any = new EditTimes.Latest();
+
+    ReceivedEdits(ContainerRuntime container) {
+        this.container = container;
+    }
+
+    /**
+     * Returns what a client has missed after a sequence number.
+     *
+     * @param unknown whether some of these edits were not noted, so that each place may have one
+     */
+    public LateCheck.Missed since(String clientId, int sequenceNumber, boolean unknown) {
+        return new Since(clientId, sequenceNumber, unknown);
+    }
+
+    /** Begins to check the following operations, given what their author has missed, or ends that. */
+    public void check(LateCheck.@Nullable Missed byAuthor) {
+        missed = byAuthor == null ? nothing : byAuthor;
+        checks.clear();
+    }
+
+    /** Returns whether one of these operations has destroyed some of that. */
+    public boolean isLate() {
+        container.submissions.returns.deletions.renew();
+        boolean late = false;
+        for (LateCheck check : checks) {
+            late |= check.code() != null;
+        }
+        return late;
+    }
+
+    /** Called before an operation of another client is applied. Returns what its kernel must tell its effects, or null. */
+    @Nullable
+    Effects receiving(Channel channel, JsonValue contents, OperationContext context) {
+        boolean ofService = container.inbound.interceptor != null;
+        if (!ofService && container.submissions.count() == 0) {
+            channel.edits = null;
+            return null;
+        }
+        any.note(context);
+        LateEdits late = container.submissions.late;
+        if (!ofService && !late.counts(marks, context)) {
+            return null;
+        }
+        EditTimes times = channel.edits == null ? new EditTimes() : channel.edits;
+        channel.edits = times;
+        if (channel.removing() == null) {
+            // The removals of sets do not count.
+            if (!StoredOperation.string(contents, "type").equals("remove")) {
+                times.content.note(context);
+            }
+            return null;
+        }
+        int seenByAll = ofService ? context.minimumSequenceNumber() : late.seen;
+        LateCheck check = new LateCheck(channel, marks, missed, channel) {
+            @Override
+            public void writes(Object place, @Nullable JsonValue value) {
+                super.writes(place, value);
+                times.note(place, value, context, seenByAll);
+            }
+        };
+        if (missed.any()) {
+            checks.add(check);
+        }
+        return check;
+    }
+
+    private final class Since implements LateCheck.Missed {
+        private final String clientId;
+        private final int seen;
+        private final boolean unknown;
+
+        Since(String clientId, int seen, boolean unknown) {
+            this.clientId = clientId;
+            this.seen = seen;
+            this.unknown = unknown;
+        }
+
+        @Override
+        public boolean any() {
+            return unknown || any.byOtherThan(clientId) > seen;
+        }
+
+        @Override
+        public boolean isChanged(Channel channel, Object place, @Nullable JsonValue value) {
+            return unknown || channel.edits != null && channel.edits.isChanged(place, value, clientId, seen);
+        }
+
+        @Override
+        public boolean isEdited(Channel channel) {
+            return unknown || channel.edits != null && channel.edits.content.byOtherThan(clientId) > seen;
+        }
+    }
+}

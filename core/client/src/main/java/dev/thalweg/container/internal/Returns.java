@@ -1,0 +1,383 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.device.StoredBlobs;
+import dev.thalweg.container.internal.device.StoredCopy;
+import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.json.JsonNull;
+import dev.thalweg.protocol.internal.Reasons;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the edits that are rejected or arrive in a deleted place, and the state of the document that showed them. */
+/*
+ * A run begins with the first such edit, and ends when none of the batches that were pending then is pending any more.
+ * One state shows all its edits. That state is a StoredCopy, whose unsent edits are those of the run.
+ *
+ *   state       run  prepared  entered by
+ *   idle        -    -         end
+ *   prepared    -    set       rejecting, which copies the state before a withdrawal changes it
+ *   collecting  set  any       rejected, which begins the prepared run, and deleted, which begins a new one
+ *
+ * While collecting, `prepared` is set if a withdrawal may concern batches that the run does not show. It outlives the
+ * run in endIfDecided while such a batch is pending.
+ */
+public final class Returns {
+    /** Copies states and takes care of them. A container has one if it has a store, or collects its returned work. */
+    public interface Keeper {
+        /** Returns whether the edits that the current message makes ineffective are to be returned. */
+        boolean watches();
+
+        /**
+         * Returns a copy of the present state with the pending edits.
+         *
+         * @param before what the channels that the current message has changed have shown before it, which the copy must
+         *               show. If there are none, no pending batch is on its way
+         */
+        StoredCopy capture(Map<Channel, EarlierView> before);
+
+        /** Called when a state has its first edits. */
+        void began(StoredCopy state);
+
+        /** Called when its edits are complete. There are none if their places have been brought back. */
+        void ended(StoredCopy state);
+
+        /** Called with the container that replaces this one. */
+        void continueIn(ContainerRuntime next);
+    }
+
+    /** The edits of a withdrawn batch. There is at least one. */
+    static final class Withdrawn {
+        final @Nullable String id;
+        final List<UnsentEdit> edits;
+
+        Withdrawn(@Nullable String id, List<UnsentEdit> edits) {
+            this.id = id;
+            this.edits = edits;
+        }
+    }
+
+    private static final class Run {
+        final StoredCopy state;
+        /* The number of the newest batch that the state shows. */
+        final int newest;
+        /* For each edit, whether it is still missing. Another user can undo a deletion. */
+        final List<BooleanSupplier> missing = new ArrayList<>();
+        /* The channels all of whose pending edits it has. */
+        final Set<Channel> complete = new HashSet<>();
+        /*
+         * The edits of the batches that edit texts, by id, with their positions in the state. Each withdrawal shifts
+         * those of the later batches, after which the order of typed characters could not be told.
+         */
+        final Map<@Nullable String, List<UnsentEdit>> typed = new HashMap<>();
+        boolean rejections;
+        /* The last message whose deletions it can take. */
+        int until = Integer.MAX_VALUE;
+        /* Whether an operation was acknowledged since it began, or since the last restore. */
+        boolean acknowledged;
+
+        Run(StoredCopy state, int newest) {
+            this.state = state;
+            this.newest = newest;
+            state.unsent = new ArrayList<>();
+        }
+
+        void add(UnsentEdit edit, BooleanSupplier test) {
+            state.unsent.add(edit);
+            missing.add(test);
+        }
+
+        void noteTyped(PendingBatch batch) {
+            boolean text = false;
+            for (PendingOp operation : batch.operations) {
+                text |= RejectedTyping.editsText(operation) && !operation.automatic();
+            }
+            if (text && batch.batchId != null) {
+                List<UnsentEdit> edits = new ArrayList<>();
+                for (PendingOp operation : batch.operations) {
+                    if (!operation.automatic()) {
+                        edits.add(PendingOp.unsent(operation, ""));
+                    }
+                }
+                typed.put(batch.batchId, edits);
+            }
+        }
+    }
+
+    public @Nullable Keeper keeper;
+    public final DeletedWork deletions;
+    private final ContainerRuntime container;
+    private @Nullable Run run;
+    private @Nullable Run prepared;
+
+    Returns(ContainerRuntime container) {
+        this.container = container;
+        deletions = new DeletedWork(container, this);
+    }
+
+    /** Returns whether more edits may be added to a state. */
+    public boolean isOpen(StoredCopy state) {
+        return run != null && run.state == state;
+    }
+
+    /* Returns whether the run shows the batches up to a number, and was begun by a rejection. */
+    private boolean collectsRejections(int number) {
+        return run != null && run.rejections && run.newest >= number;
+    }
+
+    /** Called before rejected batches are withdrawn. */
+    void rejecting() {
+        if (run != null && !run.rejections) {
+            // A withdrawn move brings a node back without the edits that were withdrawn with it.
+            keepMissing(run);
+        }
+        int newest = container.submissions.latest();
+        if (keeper != null && !collectsRejections(newest) && (prepared == null || prepared.newest < newest)) {
+            prepared = new Run(keeper.capture(Map.of()), newest);
+            prepared.rejections = true;
+            prepared.state.rejection = true;
+            for (PendingBatch batch : container.submissions.pending.batches) {
+                for (PendingBatch part : batch.parts.isEmpty() ? List.of(batch) : batch.parts) {
+                    prepared.noteTyped(part);
+                }
+            }
+        }
+    }
+
+    /**
+     * Adds withdrawn edits.
+     *
+     * @param number that of the newest batch that the state must show
+     */
+    void rejected(List<Withdrawn> batches, int number) {
+        Run later = prepared;
+        if (later != null && !batches.isEmpty() && !collectsRejections(number)) {
+            end();
+            run = later;
+        }
+        Run present = run;
+        if (present != null && keeper != null && !batches.isEmpty()) {
+            boolean first = present.missing.isEmpty();
+            for (Withdrawn batch : batches) {
+                List<UnsentEdit> typed = present.typed.get(batch.id);
+                // A resubmission can drop operations, and the merge of a draft joins batches.
+                List<UnsentEdit> edits = typed != null && typed.size() == batch.edits.size() ? typed : batch.edits;
+                for (int i = 0; i < edits.size(); i++) {
+                    UnsentEdit edit = edits.get(i);
+                    present.add(new UnsentEdit(edit.path(), edit.operation(), batch.edits.get(i).reason()), () -> true);
+                }
+            }
+            if (first) {
+                keeper.began(present.state);
+            }
+        }
+    }
+
+    /** Called when the container is replaced, with its edits that the next one has sent without an effect. */
+    void replaced(ContainerRuntime replacement, List<UnsentEdit> edits) {
+        end();
+        if (!edits.isEmpty()) {
+            rejecting();
+            List<Withdrawn> each = new ArrayList<>();
+            edits.forEach(edit -> each.add(new Withdrawn(null, List.of(edit))));
+            rejected(each, 0);
+            end();
+        }
+        if (keeper != null) {
+            keeper.continueIn(replacement);
+        }
+    }
+
+    /** Returns all pending edits to the application, because the container is about to close and nothing replaces it. */
+    void returnPending(String reason) {
+        end();
+        StoredCopy state = StoredCopy.of(pendingEdits(reason));
+        if (keeper != null && !state.unsent.isEmpty()) {
+            keeper.began(state);
+            keeper.ended(state);
+        }
+    }
+
+    /** Lists the pending edits of the application. */
+    public List<UnsentEdit> pendingEdits(String reason) {
+        List<UnsentEdit> edits = new ArrayList<>();
+        container.submissions.forEach(edit -> {
+            if (!edit.automatic()) {
+                edits.add(PendingOp.unsent(edit, reason));
+            }
+        });
+        return edits;
+    }
+
+    /** Returns whether the edits that the current message makes ineffective are to be returned. */
+    boolean watches() {
+        return keeper != null && keeper.watches();
+    }
+
+    /** Returns whether all pending edits of a channel are being returned. */
+    boolean has(Channel channel) {
+        return run != null && run.newest >= container.submissions.latest() && run.complete.contains(channel);
+    }
+
+    /** Notes that all pending edits of a channel have been added. */
+    void complete(Channel channel) {
+        if (run != null) {
+            run.complete.add(channel);
+        }
+    }
+
+    /**
+     * Adds an edit whose place the current message has deleted.
+     *
+     * @param missing checks later whether that is still so
+     * @param before  see {@link Keeper#capture}
+     */
+    void deleted(UnsentEdit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {
+        Keeper keeping = keeper;
+        if (keeping == null) {
+            return;
+        }
+        if (run != null && run.newest >= container.submissions.latest() && container.sequenceNumber() <= run.until) {
+            run.add(edit, missing);
+            return;
+        }
+        Run begun = new Run(keeping.capture(before), container.submissions.latest());
+        begun.add(edit, missing);
+        Run previous = run;
+        end();
+        if (previous != null && previous.state.unsent.size() < previous.missing.size()) {
+            // This message may have brought back a place, which the state before it does not show.
+            begun.until = container.sequenceNumber();
+        }
+        run = begun;
+        keeping.began(begun.state);
+    }
+
+    /** Runs a task that changes or adds pending edits, and returns those that lose their place. */
+    void rearrange(@Nullable Channel channel, Runnable task) {
+        Keeper keeping = keeper;
+        if (keeping == null) {
+            task.run();
+            return;
+        }
+        StoredCopy state = keeping.capture(present(channel));
+        List<PendingOp> pending = new ArrayList<>();
+        container.submissions.forEach(pending::add);
+        List<PendingOp> placed = deletions.select(pending, true);
+        task.run();
+        // The replay of a later message can rearrange the edits as well.
+        returnUnplaced(placed, state.atLastEdit());
+    }
+
+    /** Returns those of some pending edits that have no place, with a state that shows them. */
+    void returnUnplaced(List<PendingOp> edits, StoredCopy state) {
+        Keeper keeping = keeper;
+        state.unsent = new ArrayList<>();
+        deletions.select(edits, false).forEach(edit -> state.unsent.add(
+                PendingOp.unsent(edit, Reasons.placeDeleted())));
+        if (keeping != null && !state.unsent.isEmpty()) {
+            keeping.began(state);
+            keeping.ended(state);
+        }
+    }
+
+    /** Reports that an edit in a channel may not have had its intended effect. */
+    void warn(Channel channel, String reason) {
+        if (watches()) {
+            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, reason), () -> true, present(channel));
+            endIfDecided();
+        }
+    }
+
+    /* Without a channel, a keeper without a store would rebase the pending batches, which may be on their way. */
+    @SuppressWarnings("NullAway") // It takes null for the present state.
+    private Map<Channel, EarlierView> present(@Nullable Channel channel) {
+        Map<Channel, EarlierView> views = new HashMap<>();
+        if (keeper instanceof UnstoredReturns) {
+            views.put(channel, null);
+        }
+        return views;
+    }
+
+    /** Called when an operation of this client has been sequenced. */
+    void acknowledged() {
+        if (run != null) {
+            run.acknowledged = true;
+        }
+    }
+
+    /** Called before an operation of a restore, which can bring back a place without what has arrived in it. */
+    void restoring() {
+        if (run != null && run.acknowledged) {
+            run.acknowledged = false;
+            keepMissing(run);
+        }
+    }
+
+    /* Lets the edits that are missing now return even if their places come back. */
+    private void keepMissing(Run open) {
+        deletions.renew();
+        for (int i = 0; i < open.missing.size(); i++) {
+            if (open.missing.get(i).getAsBoolean()) {
+                open.missing.set(i, () -> true);
+            }
+        }
+    }
+
+    /** Ends the run if all its batches are decided, or cannot be sent. */
+    void endIfDecided() {
+        if (run != null) {
+            container.inbound.afterMessage(() -> {
+                PendingState pending = container.submissions.pending;
+                PendingBatch oldest = pending.batches.peekFirst();
+                // Empty batches can still be pending when the document counts as saved.
+                if (run != null && (container.readOnly() || container.submissions.count() == 0
+                        || pending.cancelled.isEmpty() && (oldest == null || oldest.number > run.newest))) {
+                    // The rejections of this run may have taken away the place of a later edit.
+                    Run later = prepared != null && oldest != null && oldest.number <= prepared.newest ? prepared
+                            : null;
+                    end();
+                    prepared = later;
+                }
+            });
+        }
+    }
+
+    /** Ends the run, if there is one. */
+    public void end() {
+        Run ended = run;
+        run = null;
+        prepared = null;
+        if (ended == null || keeper == null) {
+            return;
+        }
+        deletions.renew();
+        List<UnsentEdit> edits = new ArrayList<>();
+        for (int i = 0; i < ended.missing.size(); i++) {
+            if (ended.missing.get(i).getAsBoolean()) {
+                edits.add(ended.state.unsent.get(i));
+            }
+        }
+        ended.state.unsent = edits;
+        keeper.ended(ended.state);
+    }
+
+    /** Returns a closed container with the state of a replay. Without one, the current container is all there is. */
+    public static ContainerRuntime document(@Nullable Replay replay, ContainerRuntime current,
+            List<UnsentEdit> unsent) {
+        if (replay == null) {
+            return current;
+        }
+        ContainerRuntime container = replay.result().container;
+        StoredBlobs.makeReadable(container, unsent);
+        container.parts.blobs.cache = current.parts.blobs.cache;
+        container.dispose();
+        return container;
+    }
+}

@@ -1,0 +1,120 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.container.internal.device.StoredBatch;
+import dev.thalweg.container.internal.device.StoredCopy;
+import dev.thalweg.container.internal.device.StoredSummaries;
+import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Returns the work of a container without a store. It has no earlier messages, so it summarizes its present state. */
+public final class UnstoredReturns implements Returns.Keeper {
+    public final ReturnedStates returned;
+    /** Returns the {@link StoredCopy#history} of the state at a sequence number. */
+    public IntFunction<@Nullable StoredCopy> history = sequenceNumber -> null;
+
+    private final ContainerRuntime container;
+
+    private UnstoredReturns(ContainerRuntime container, ReturnedStates returned) {
+        this.container = container;
+        this.returned = returned;
+        container.submissions.returns.keeper = this;
+    }
+
+    /** Returns the keeper of a container, which collects its returned work from the first call on. */
+    public static UnstoredReturns of(ContainerRuntime container) {
+        return container.submissions.returns.keeper instanceof UnstoredReturns keeper ? keeper
+                : new UnstoredReturns(container, new ReturnedStates());
+    }
+
+    @Override
+    public boolean watches() {
+        return true;
+    }
+
+    @Override
+    public StoredCopy capture(Map<Channel, EarlierView> before) {
+        StoredCopy state = new StoredCopy();
+        boolean present = before.isEmpty() || new ArrayList<>(before.values()).contains(null);
+        state.history = history.apply(container.sequenceNumber() - (present ? 0 : 1));
+        SummaryBase loaded = container.history.base();
+        // An outdated container keeps its state, and is the document itself.
+        if (loaded == null || container.connection.outdated || !StoredSummaries.summarize(container, state, loaded)) {
+            return state;
+        }
+        if (before.isEmpty()) {
+            container.submissions.rebase().forEach(container.submissions.pending::add);
+        }
+        // Operations with positions fit the summary only if no other client has edited their channel since.
+        Set<Channel> overtaken = new LinkedHashSet<>(before.keySet());
+        for (PendingBatch batch : container.submissions.pending.batches) {
+            for (PendingOp operation : batch.remaining()) {
+                if (StoredOperation.isDependent(operation) && operation.owner() instanceof Channel channel
+                        && channel.remoteAt() > batch.reference) {
+                    overtaken.add(channel);
+                }
+            }
+        }
+        overtaken.forEach(channel -> show(channel, before.get(channel), state));
+        for (PendingBatch batch : container.submissions.pending.batches) {
+            List<StoredOperation> operations = new ArrayList<>();
+            for (PendingOp operation : batch.remaining()) {
+                if (!(operation.owner() instanceof Channel channel && overtaken.contains(channel))) {
+                    operations.add(StoredOperation.of(operation));
+                }
+            }
+            state.batches.add(new StoredBatch(RecentBatches.id("", state.batches.size()), state.start, state.start,
+                    batch.seen, operations));
+        }
+        return state;
+    }
+
+    /* Replaces the sequenced state of a channel by an earlier view, or else by the present one. */
+    private void show(Channel channel, @Nullable EarlierView earlier, StoredCopy state) {
+        EarlierView view = earlier != null || channel.quarantine() != null ? earlier
+                : ChannelDriver.earlierView(channel.object(), container.sequenceNumber() + 1);
+        StoredSummary base = state.base;
+        if (view != null && base != null) {
+            view.close();
+            state.base = new StoredSummary(base.handle(), with(base.tree(), List.of(DocumentFormat.CHANNELS,
+                    channel.dataStoreId(), DocumentFormat.CHANNELS, channel.id()), view.summarize()));
+        }
+    }
+
+    /* Replaces the content of the channel at a path. */
+    private static SummaryNode.Tree with(SummaryNode.Tree tree, List<String> path, SummaryNode.Tree content) {
+        Map<String, SummaryNode> entries = new LinkedHashMap<>(tree.entries());
+        if (path.isEmpty()) {
+            entries.keySet().removeIf(name -> !name.equals(DocumentFormat.ATTRIBUTES));
+            entries.putAll(content.entries());
+        } else if (entries.get(path.get(0)) instanceof SummaryNode.Tree folder) {
+            entries.put(path.get(0), with(folder, Outbox.part(path, 1, path.size()), content));
+        }
+        return new SummaryNode.Tree(entries);
+    }
+
+    @Override
+    public void began(StoredCopy state) {
+        returned.began(state);
+    }
+
+    @Override
+    public void ended(StoredCopy state) {
+        returned.ended(container, state);
+    }
+
+    @Override
+    public void continueIn(ContainerRuntime next) {
+        var unused = new UnstoredReturns(next, returned);
+    }
+}

@@ -1,0 +1,361 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.device.StoredCopy;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelOperation;
+import dev.thalweg.dds.internal.Marks;
+import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Rejection;
+import dev.thalweg.protocol.internal.WriteScopes;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes back pending batches, and the later ones that need them. The container and its data structures stay the same
+ * objects. No pending batch may be on its way to the service.
+ */
+/*
+ * A batch stays or goes as a whole, because it may be a transaction. It needs a withdrawn one if it edits a channel
+ * that this has created, has the handle of such a channel or of a blob, or if the Withdrawal of a kernel says so.
+ * The listeners of data structures run when all channels and the store have their new state.
+ *
+ * That takes time in proportion to all pending batches. If there are many, two shortcuts keep a series of rejections from
+ * taking quadratic time. A batch on which no other depends is removed alone. And if the token does not permit a part, all
+ * batches that edit this part are removed at once, because the service would reject each. Otherwise most of the time would
+ * go into encoding and storing the later batches, which trees put off; see PendingOp.Edit.late and StoredCopy.rejected.
+ */
+final class Withdrawing {
+    /** The number of pending batches above which the shortcuts are taken. */
+    static final int MANY = 16;
+
+    private static final String NEEDS = "it needs an edit that was rejected";
+
+    /** The pending operations of a channel, and the withdrawal of those from an index on. */
+    private static final class Edited {
+        final List<ChannelOperation> operations = new ArrayList<>();
+        /* The number of operations in the batches so far. */
+        int next;
+        int from;
+        @Nullable
+        Withdrawal<?, ?> withdrawal;
+    }
+
+    private final ContainerRuntime container;
+    private final Submissions submissions;
+    private final Map<Channel, Edited> channels = new LinkedHashMap<>();
+    private final List<UnsentEdit> edits = new ArrayList<>();
+    /* The same edits by batch. */
+    private final List<Returns.Withdrawn> byBatch = new ArrayList<>();
+    /* The withdrawn operations that are no edits of a channel, and the paths of what they have created. */
+    private final List<PendingOp> others = new ArrayList<>();
+    private final List<String> lostPaths = new ArrayList<>();
+    /* The allocations of withdrawn batches. Later batches use their ids, and other clients accept no gap. */
+    private final List<PendingOp> allocations = new ArrayList<>();
+
+    /* The ids of the batches that a store names as rejected, or null. */
+    private @Nullable List<String> stored;
+    /* Whether the ids of the withdrawn batches are enough to repeat the withdrawal. */
+    private boolean repeatable = true;
+    /* Whether a move in a tree is withdrawn, which may have brought back a removed node. */
+    private boolean moved;
+    /* The number of the newest batch with an undo that would have written a withdrawn value again. */
+    private int corrected;
+
+    private Withdrawing(ContainerRuntime container) {
+        this.container = container;
+        submissions = container.submissions;
+    }
+
+    /** Withdraws the oldest batch, or all if there is no rejection. */
+    static void run(ContainerRuntime container, @Nullable Rejection rejection) {
+        run(container, rejection, 1);
+    }
+
+    /**
+     * Withdraws batches.
+     *
+     * @param rejection why the service has rejected the oldest one, or null to discard all without a report
+     * @param count     the number of batches that were joined to that one, or 0 for the {@linkplain LateEdits late} ones
+     *                  with the rejection's code instead
+     */
+    static void run(ContainerRuntime container, @Nullable Rejection rejection, int count) {
+        container.flush();
+        container.inbound.withDelayedTasks(() -> new Withdrawing(container).withdraw(rejection, count));
+        container.submissions.notifyIfSaved();
+    }
+
+    /** Withdraws the batches of {@link StoredCopy#rejected}, which have been reported already. */
+    static void repeat(ContainerRuntime container, List<String> ids) {
+        Withdrawing withdrawing = new Withdrawing(container);
+        withdrawing.stored = ids;
+        container.inbound.withDelayedTasks(() -> withdrawing.withdraw(null, 0));
+    }
+
+    private void withdraw(@Nullable Rejection rejection, int count) {
+        String reason = rejection == null ? null : rejection.reason();
+        if (reason != null) {
+            submissions.returns.rejecting();
+        }
+        PendingBatch first = submissions.pending.batches.peekFirst();
+        String late = rejection != null && count == 0 ? rejection.code() : null;
+        boolean many = reason != null && late == null && first != null && submissions.pending.batches.size() > MANY;
+        Channel forbidden = many && first != null ? forbidden(first) : null;
+        PendingBatch alone = many && first != null && forbidden == null && count == 1 && beginAlone(first) ? first
+                : null;
+        if (alone == null) {
+            channels.clear();
+            submissions.pending.forEach(this::note);
+        }
+        List<PendingBatch> batches = alone == null ? submissions.takeSeparately() : List.of(alone);
+        List<String> ids = new ArrayList<>();
+        int oldest = -1;
+        int newest = 0;
+        for (int i = 0; i < batches.size(); i++) {
+            PendingBatch batch = batches.get(i);
+            List<Integer> indexes = indexes(batch);
+            boolean rejected = i < count || forbidden != null && forbidden == forbidden(batch)
+                    || late != null && late.equals(LateEdits.code(batch));
+            String id = String.valueOf(batch.batchId);
+            boolean discarded = stored == null ? reason == null : stored.contains(id);
+            if (discarded || rejected || !keep(batch, indexes)) {
+                ids.add(id);
+                int before = edits.size();
+                remove(batch, indexes, rejected && reason != null && late == null ? reason : null);
+                oldest = oldest < 0 ? batch.number : oldest;
+                if (edits.size() > before) {
+                    byBatch.add(new Returns.Withdrawn(batch.batchId, Outbox.part(edits, before, edits.size())));
+                }
+                newest = Math.max(newest, batch.number);
+            }
+        }
+        if (alone != null && !allocations.isEmpty()) {
+            submissions.pending.precede(allocations);
+            allocations.clear();
+        }
+        channels.values().forEach(channel -> {
+            if (channel.withdrawal != null) {
+                container.inbound.afterMessage(channel.withdrawal.finish());
+            }
+        });
+        if (reason != null) {
+            submissions.returns.rejected(byBatch, newestAffected(batches, newest));
+        }
+        if (container.store != null) {
+            container.store.withdrawn(reason != null && repeatable ? ids : List.of(), alone != null);
+        }
+        others.addAll(allocations);
+        for (int i = others.size() - 1; i >= 0; i--) {
+            if (reason != null) {
+                container.parts.blobs.fail(others.get(i), RejectedEdits.failure(reason));
+            }
+            others.get(i).owner().rollback(others.get(i));
+        }
+        if (rejection != null && !edits.isEmpty()) {
+            int number = oldest;
+            container.inbound.afterMessage(() -> submissions.reject(new RejectedEdit(rejection, edits), number));
+        }
+    }
+
+    /*
+     * The returned state must also show the later batches that have lost their place, and those that have undone a
+     * removal, which may be that of withdrawn content.
+     */
+    private int newestAffected(List<PendingBatch> batches, int withdrawn) {
+        DeletedWork deletions = submissions.returns.deletions;
+        deletions.renew();
+        int newest = Math.max(withdrawn, corrected);
+        for (PendingBatch batch : batches) {
+            if (batch.number > newest && (moved || undoes(batch) || deletions.editsDetached(batch))) {
+                newest = batch.number;
+            }
+        }
+        return newest;
+    }
+
+    /* A batch is empty if it has cancelled out with the removal. */
+    private static boolean undoes(PendingBatch batch) {
+        for (PendingOp operation : batch.operations) {
+            if (operation instanceof PendingOp.Edit edit && edit.undoes() > 0) {
+                return true;
+            }
+        }
+        return batch.operations.isEmpty();
+    }
+
+    private void note(PendingOp operation) {
+        if (operation instanceof PendingOp.Edit edit) {
+            channels.computeIfAbsent(edit.owner(), channel -> new Edited()).operations.add(edit.operation());
+        }
+    }
+
+    /* Takes the oldest batch from the pending ones if the others can be sent as they are without it. */
+    private boolean beginAlone(PendingBatch first) {
+        if (!submissions.pending.intact || first.parts.size() > 1) {
+            return false;
+        }
+        boolean allocates = false;
+        boolean late = false;
+        for (PendingOp operation : first.operations) {
+            if (operation instanceof PendingOp.Edit edit && edit.owner().quarantine() == null
+                    && !(first.number == 0 && edit.owner().undoing)) {
+                late |= edit.owner().encodesLate();
+                note(operation);
+            } else if (operation instanceof PendingOp.Allocate) {
+                allocates = true;
+            } else {
+                return false;
+            }
+        }
+        // The next batch gets the allocation, so a store must not take it for unchanged.
+        if (allocates && !late) {
+            return false;
+        }
+        for (Map.Entry<Channel, Edited> entry : channels.entrySet()) {
+            SharedObject<?, ?> object = entry.getKey().object();
+            Edited channel = entry.getValue();
+            if (object != null && channel.operations.size() < entry.getKey().pendingCount()) {
+                channel.withdrawal = ChannelDriver.withdrawOldest(object, channel.operations);
+                if (channel.withdrawal == null) {
+                    return false;
+                }
+            }
+        }
+        submissions.pending.removeFirst();
+        return true;
+    }
+
+    /* Returns the first initial object that a batch edits although the token does not permit that, or null. */
+    private @Nullable Channel forbidden(PendingBatch batch) {
+        for (PendingOp operation : batch.operations) {
+            if (operation instanceof PendingOp.Edit edit && !edit.automatic() && isForbidden(edit.owner())
+                    && !mayBelongToAnotherPart(edit.operation().toJson())) {
+                return edit.owner();
+            }
+        }
+        return null;
+    }
+
+    private boolean isForbidden(Channel channel) {
+        String part = channel.key();
+        return part != null && !WriteScopes.allowSuggesting(container.connection.scopes, part);
+    }
+
+    /* These are a string's operations on intervals, and its empty groups. */
+    private static boolean mayBelongToAnotherPart(JsonValue operation) {
+        return StoredOperation.string(operation, "type").equals("act")
+                || operation instanceof JsonObject group && JsonArray.of().equals(group.get("ops"));
+    }
+
+    /* Returns the index of each operation among those of its channel. */
+    private List<Integer> indexes(PendingBatch batch) {
+        List<Integer> indexes = new ArrayList<>(1);
+        for (PendingOp operation : batch.operations) {
+            Edited channel = edited(operation);
+            indexes.add(channel == null ? -1 : channel.next++);
+        }
+        return indexes;
+    }
+
+    private @Nullable Edited edited(PendingOp operation) {
+        return operation instanceof PendingOp.Edit edit ? channels.get(edit.owner()) : null;
+    }
+
+    /* Makes a batch pending again, or returns false if it needs a withdrawn one. */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean keep(PendingBatch batch, List<Integer> indexes) {
+        List<PendingOp> kept = new ArrayList<>(allocations);
+        for (int i = 0; i < indexes.size(); i++) {
+            PendingOp operation = batch.operations.get(i);
+            Edited channel = edited(operation);
+            if (refersToLost(operation)) {
+                return false;
+            }
+            if (channel != null && channel.withdrawal != null && operation instanceof PendingOp.Edit edit) {
+                // An undo stack corrects its undos. That of an earlier page is gone, and with it the right value.
+                if (stored == null && batch.number == 0 && edit.marks().value.has(Marks.AGAIN)
+                        && channel.withdrawal.repeatsRemoved(edit.operation())) {
+                    return false;
+                }
+                ChannelOperation again = channel.withdrawal.keep(indexes.get(i) - channel.from);
+                if (again == null) {
+                    return false;
+                } else if (again != edit.operation()) {
+                    corrected = again.repeatable(true) ? batch.number : corrected;
+                    operation = edit.with(again, edit.owner().envelope(again.toJson()));
+                }
+                repeatable &= again == edit.operation() && (edit.owner().recognizes() || again.repeatable(false));
+            }
+            kept.add(operation);
+        }
+        allocations.clear();
+        submissions.pending.add(batch.unsent(kept, batch.batchId));
+        return true;
+    }
+
+    private boolean refersToLost(PendingOp operation) {
+        if (lostPaths.isEmpty()) {
+            return false;
+        }
+        List<String> used = new ArrayList<>();
+        used.add(PendingOp.unsent(operation, "").path());
+        // The edit of a tree has copies of removed nodes, which are written anew without the withdrawn edits.
+        String copies = operation.owner() instanceof Channel channel && channel.recognizes() ? "refreshers" : null;
+        for (Handle handle : EncodedHandles.outside(copies, JsonValue.of(operation.knownText()))) {
+            used.add(handle.path());
+        }
+        for (String path : used) {
+            for (String lost : lostPaths) {
+                if ((path + "/").startsWith(lost + "/")) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /* `reason` is null unless the service has rejected the batch. */
+    private void remove(PendingBatch batch, List<Integer> indexes, @Nullable String reason) {
+        for (int i = 0; i < indexes.size(); i++) {
+            PendingOp operation = batch.operations.get(i);
+            String late = LateEdits.code(operation);
+            UnsentEdit unsent = PendingOp.unsent(operation,
+                    reason != null ? reason : late != null ? LateCheck.reason(late) : NEEDS);
+            if (!operation.automatic()) {
+                edits.add(unsent);
+            }
+            Edited channel = edited(operation);
+            if (channel != null && operation.owner() instanceof Channel owner) {
+                owner.withdrawn();
+                moved |= owner.recognizes() && operation.knownText().contains("\"moveIn\"");
+                SharedObject<?, ?> object = owner.object();
+                if (channel.withdrawal == null && object != null && owner.quarantine() == null) {
+                    channel.from = indexes.get(i);
+                    channel.withdrawal = ChannelDriver.withdraw(object,
+                            Outbox.part(channel.operations, channel.from, channel.operations.size()));
+                }
+            } else {
+                (operation instanceof PendingOp.Allocate ? allocations : others).add(operation);
+                if (operation instanceof PendingOp.Attach || operation instanceof PendingOp.AttachStore
+                        || operation.metadata() != null) {
+                    lostPaths.add(unsent.path());
+                }
+            }
+        }
+        for (int i = indexes.size() - 1; i >= 0; i--) {
+            Edited channel = edited(batch.operations.get(i));
+            if (channel != null && channel.withdrawal != null) {
+                channel.withdrawal.remove(indexes.get(i) - channel.from);
+            }
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package dev.thalweg.container.internal.device;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ReturnedWork;
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.UnsentWork;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.Returns;
+import dev.thalweg.dds.Listener;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.replication.internal.DeviceStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the application the edits of a {@link StoredContainer} that cannot be sent, and the documents that contained
+ * them. They stay in the copy until every listener has reported success. Returned work stays until it is dismissed.
+ */
+final class Handover {
+    private static final int FORBIDDEN = 403;
+    private static final int NOT_FOUND = 404;
+
+    private final StoredContainer owner;
+    private final StoredCopy copy;
+    private @Nullable BiConsumer<UnsentEdit, Outcome<Boolean>> editListener;
+    private @Nullable BiConsumer<UnsentWork<Container>, Outcome<Boolean>> workListener;
+    private @Nullable Listener<? super ReturnedWork<Container>> returnedListener;
+    /* The returned work that the present listener has received. */
+    private final List<StoredCopy> offered = new ArrayList<>();
+    private @Nullable UnsendableWork observer;
+    /* The edits that it has received last. */
+    private List<UnsentEdit> observed = List.of();
+    private boolean delivering;
+    /* Whether a listener has failed. The rest is delivered at the next opening, or when a listener is set. */
+    private boolean suspended;
+    /* Why the service no longer lets this user open the document, or null. */
+    private @Nullable Failure refusal;
+
+    Handover(StoredContainer owner) {
+        this.owner = owner;
+        copy = owner.copy;
+    }
+
+    void onEdit(BiConsumer<UnsentEdit, Outcome<Boolean>> listener) {
+        editListener = listener;
+        suspended = false;
+        deliver();
+    }
+
+    void onWork(BiConsumer<UnsentWork<Container>, Outcome<Boolean>> listener) {
+        workListener = listener;
+        suspended = false;
+        if (returnedListener == null) {
+            listenForReturned();
+        }
+        deliver();
+    }
+
+    void onReturned(Listener<? super ReturnedWork<Container>> listener) {
+        returnedListener = listener;
+        listenForReturned();
+        deliverReturned();
+    }
+
+    void watch(UnsendableWork next) {
+        observer = next;
+        observed = List.of();
+        tellObserver();
+    }
+
+    private void tellObserver() {
+        UnsendableWork told = observer;
+        List<UnsentEdit> waiting = told == null || editListener != null || workListener != null ? List.of() : due();
+        if (told == null || waiting.equals(observed)) {
+            return;
+        }
+        observed = waiting;
+        List<StoredCopy> kept = copy.kept;
+        told.changed(waiting.isEmpty() ? null
+                : new ReturnedWork<>(document(kept.isEmpty() ? copy : kept.get(kept.size() - 1)), waiting, () -> {
+                    if (!owner.isReleased() && copy.removeUnsent(waiting)) {
+                        copy.forget(kept);
+                        owner.writer.changed(true);
+                    }
+                }));
+    }
+
+    private List<UnsentEdit> due() {
+        List<UnsentEdit> due = new ArrayList<>(copy.unsent);
+        due.removeIf(StoredBlobs::isDeferred);
+        return due;
+    }
+
+    private void listenForReturned() {
+        offered.clear();
+        copy.listening = true;
+        if (!copy.returned.isEmpty() && !owner.isReleased()) {
+            owner.writer.changed(true);
+        }
+    }
+
+    /** Notes why the container was closed. Only a deleted document and withdrawn access make its edits unsendable. */
+    void closed(Failure failure) {
+        if (!failure.retryable() && (failure.code() == FORBIDDEN || failure.code() == NOT_FOUND)) {
+            refusal = failure;
+        }
+    }
+
+    boolean isRefused() {
+        return refusal != null;
+    }
+
+    boolean isDelivering() {
+        return delivering;
+    }
+
+    /** Calls the listeners if there is something for them. */
+    void deliver() {
+        deliverReturned();
+        tellObserver();
+        if (delivering) {
+            return;
+        }
+        boolean listening = !suspended && (editListener != null || workListener != null);
+        Failure refused = refusal;
+        // Without a listener the edits remain pending, and are sent if the document can be opened again.
+        if (refused != null && listening) {
+            giveUp(refused.message());
+        }
+        List<UnsentEdit> due = due();
+        if (due.isEmpty() && copy.batches.isEmpty()) {
+            // The withheld edits for which they were kept have turned out to be sequenced.
+            copy.forget(copy.kept);
+        }
+        if (due.isEmpty() || !listening) {
+            return;
+        }
+        delivering = true;
+        List<StoredCopy> kept = copy.kept;
+        List<UnsentEdit> received = new ArrayList<>();
+        Outcome<Boolean> done = DeviceStore.always(() -> {
+            delivering = false;
+            suspended = received.size() < due.size();
+            copy.removeUnsent(received);
+            if (!suspended) {
+                copy.forget(kept);
+            }
+            owner.writer.changed(true);
+        });
+        deliverWork(kept, due, Outcome.then(done, shown -> DeviceStore.inTurn(due, (edit, next) -> call(editListener,
+                edit, Outcome.then(next, taken -> {
+                    received.add(edit);
+                    next.succeeded(true);
+                })), done)));
+    }
+
+    private void deliverReturned() {
+        boolean listening = returnedListener != null || workListener != null;
+        for (StoredCopy state : copy.returned) {
+            if (listening && !offered.contains(state) && !owner.container().submissions.returns.isOpen(state)) {
+                offered.add(state);
+                offer(new ReturnedWork<>(document(state), state.unsent, () -> dismiss(state)));
+            }
+        }
+    }
+
+    private void offer(ReturnedWork<Container> work) {
+        Listener<? super ReturnedWork<Container>> listener = returnedListener;
+        if (listener != null) {
+            call((same, unused) -> listener.on(same), work, Outcome.ignored());
+        } else {
+            call(workListener, new UnsentWork<>(work.document(), work.edits()),
+                    Outcome.then(Outcome.ignored(), received -> work.dismiss()));
+        }
+    }
+
+    private void dismiss(StoredCopy state) {
+        if (copy.returned.contains(state) && !owner.isReleased()) {
+            offered.remove(state);
+            copy.removeReturned(state);
+            owner.writer.changed(true);
+        }
+    }
+
+    private void giveUp(String reason) {
+        StoredBlobs.giveUp(copy);
+        if (copy.batches.isEmpty()) {
+            return;
+        }
+        List<UnsentEdit> edits = owner.container().submissions.returns.pendingEdits(reason);
+        copy.keep(copy.upTo(copy.end()));
+        copy.addUnsent(edits);
+        copy.replaceBatches(new ArrayList<>());
+    }
+
+    private void deliverWork(List<StoredCopy> kept, List<UnsentEdit> edits, Outcome<Boolean> outcome) {
+        if (workListener == null) {
+            outcome.succeeded(true);
+            return;
+        }
+        DeviceStore.inTurn(kept.isEmpty() ? List.of(copy) : kept,
+                (state, next) -> call(workListener, new UnsentWork<>(document(state), edits), next), outcome);
+    }
+
+    /* Returns a closed container with the state of a copy. If that is damaged, the current one is all there is. */
+    private ContainerRuntime document(StoredCopy state) {
+        Replay replay = state.base == null ? null : owner.opening.replay(state.upTo(state.end()));
+        return Returns.document(replay, owner.container(), copy.unsent);
+    }
+
+    private <T> void call(@Nullable BiConsumer<T, Outcome<Boolean>> listener, T value, Outcome<Boolean> outcome) {
+        if (listener == null) {
+            outcome.succeeded(true);
+            return;
+        }
+        try {
+            listener.accept(value, outcome);
+        } catch (Throwable e) {
+            owner.container().events.failed(e);
+            outcome.failed(Failure.permanent(0, "the listener has failed"));
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.thalweg.container.internal.device;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.Connection;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.ReturnedStates;
+import dev.thalweg.container.internal.StoredOperation;
+import dev.thalweg.container.internal.UnstoredReturns;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.JsonWriter;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.SequencedMessage;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes the unsaved work of a container without a store, so that the next page of a browser's tab can continue with it.
+ * {@code docs/specifications/storage.md} has the format. Not API.
+ */
+/*
+ * The container gets the batch ids and the StoredCopy of a stored one, but that copy has neither a summary nor messages.
+ * TabRestore reads those from the service.
+ */
+public final class TabWork {
+    static final int VERSION = 1;
+    static final String NOT_RESTORED = "The page was reloaded, and this edit could not be sent again";
+
+    /** A program that always has an edit on its way would let the acknowledged batches grow without an end. */
+    private static final int MAX_ACKNOWLEDGED = 1_000;
+
+    private final ContainerRuntime container;
+    private final StoredBatches batches;
+    private final StoredCopy copy;
+    private final ReturnedStates returned;
+    private final Runnable changed;
+    /* The value of StoredCopy.batchReplacements while the copy lacks batches on which the pending ones depend. */
+    private int truncated = -1;
+    /* Whether the pending edits were returned, or given to another container. */
+    private boolean outdated;
+
+    /**
+     * Follows a container that is attached, and that has no pending edits unless {@link #restore} has built it.
+     *
+     * @param changed is run whenever the work may have changed, also in the middle of an edit
+     */
+    public TabWork(Container document, Runnable changed) {
+        ContainerRuntime container = ContainerRuntime.of(document);
+        this.container = container;
+        this.changed = changed;
+        batches = container.store instanceof StoredBatches restored ? restored : new StoredBatches(container);
+        copy = batches.copy;
+        if (container.connection.sends()) {
+            copy.clientId = String.valueOf(container.clientId());
+        }
+        batches.inTab = this::update;
+        UnstoredReturns keeper = UnstoredReturns.of(container);
+        keeper.history = this::history;
+        returned = keeper.returned;
+        returned.keeping = changed;
+        Subscription unused = container.subscribe(this::on);
+    }
+
+    /**
+     * Continues with the work that earlier pages have described. Edits that cannot be sent become returned work.
+     *
+     * @param loaded  has just been loaded from the service. It is closed if another container takes its place
+     * @param outcome receives a container that has caught up with the service; fails only if that does not fit its schema
+     */
+    public static void restore(Container loaded, List<JsonObject> records, Outcome<Container> outcome) {
+        new TabRestore(ContainerRuntime.of(loaded), outcome).start(records);
+    }
+
+    /** Returns whether a record has the format that {@link #restore} reads. */
+    public static boolean isKnown(JsonObject record) {
+        return JsonValue.of(VERSION).equals(record.get("version"));
+    }
+
+    private void on(ContainerEvent event) {
+        if (event instanceof ContainerEvent.Sequenced && batches.conflictAt > 0) {
+            // Without the messages, no container can be built in which that batch is remote.
+            container.inbound.afterMessage(() -> container.connection
+                    .unreadable(Failure.permanent(Connection.GONE, "another page has sent the same edits")));
+        } else if (event instanceof ContainerEvent.Closed closed) {
+            outdated = closed.failure().code() == Connection.GONE;
+            update();
+        } else if (event instanceof ContainerEvent.Saved && !container.dirty()) {
+            copy.replaceBatches(new ArrayList<>());
+            update();
+        } else if (event instanceof ContainerEvent.Dirty) {
+            update();
+        }
+    }
+
+    private void update() {
+        if (copy.batches.size() > container.pendingCount() + container.submissions.pending.batches.size()
+                + MAX_ACKNOWLEDGED) {
+            copy.replaceBatches(new ArrayList<>());
+            truncated = copy.batchReplacements;
+        }
+        if (!copy.unsent.isEmpty()) {
+            StoredCopy state = StoredCopy.of(copy.unsent);
+            copy.replaceUnsent(List.of());
+            returned.offer(container, state);
+        }
+        changed.run();
+    }
+
+    /* Returns the batches that have led to the state at a sequence number, or null if they are not known. */
+    private @Nullable StoredCopy history(int sequenceNumber) {
+        if (truncated == copy.batchReplacements) {
+            return null;
+        }
+        StoredCopy state = copy.upTo(0);
+        state.start = sequenceNumber;
+        state.batches.removeIf(batch -> batch.at > sequenceNumber);
+        return state;
+    }
+
+    private boolean hasPending() {
+        return container.dirty() && !outdated;
+    }
+
+    /* A page that only listens for rejections could never dismiss their work. */
+    private List<StoredCopy> kept() {
+        List<StoredCopy> states = new ArrayList<>(returned.states);
+        states.removeIf(state -> state.rejection && !returned.hasListener());
+        return states;
+    }
+
+    /** Returns whether there are pending edits or returned work. */
+    public boolean exists() {
+        return hasPending() || !kept().isEmpty();
+    }
+
+    /**
+     * Returns the record of the work, as far as it has been flushed.
+     *
+     * @param shown further edits that the document lacks and the page shows. They come back as returned work
+     */
+    public String record(JsonObject owner, JsonArray shown) {
+        SequencedMessage last = container.history.last();
+        JsonWriter writer = new JsonWriter();
+        writer.beginObject().name("version").number(VERSION).name("user").value(owner);
+        writer.name("document").string(identity(container)).name("clientId").string(copy.clientId);
+        writer.name("time").value(JsonValue.of(last == null ? 0 : last.timestamp()));
+        StoredCopy pending = history(container.sequenceNumber());
+        write(hasPending() ? pending : null, List.of(), writer);
+        writer.name("returned").beginArray();
+        for (StoredCopy state : kept()) {
+            write(state.history, state.unsent, writer.beginObject()).endObject();
+        }
+        if (pending == null && hasPending()) {
+            write(null, container.submissions.returns.pendingEdits(NOT_RESTORED), writer.beginObject()).endObject();
+        }
+        return writer.beginObject().name("unsent").value(shown).endObject().endArray().endObject().toString();
+    }
+
+    /** Returns what tells a document from another one that has had its id. */
+    static String identity(ContainerRuntime container) {
+        return StoredOperation.string(container.parts.metadata.value(), "telemetryDocumentId");
+    }
+
+    private static JsonWriter write(@Nullable StoredCopy state, List<UnsentEdit> edits, JsonWriter writer) {
+        if (state != null) {
+            writer.name("end").number(state.end()).name("rejected").value(JsonArray.ofStrings(state.rejected));
+            writer.name("batches").beginArray();
+            state.batches.forEach(batch -> batch.write(writer));
+            writer.endArray();
+        }
+        StoreFormat.write(edits, 0, writer.name("unsent"));
+        return writer;
+    }
+}

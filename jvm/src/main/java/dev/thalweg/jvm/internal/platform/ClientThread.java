@@ -1,0 +1,263 @@
+package dev.thalweg.jvm.internal.platform;
+
+import dev.thalweg.jvm.JvmPlatform;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Ids;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Platform;
+import dev.thalweg.platform.TextSocket;
+import dev.thalweg.platform.internal.ThrowableCollector;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The thread of a client, with its sockets and its pending futures. {@link JvmPlatform} describes the shared methods. */
+public final class ClientThread implements AutoCloseable {
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final long CLOSE_MILLIS = 1_000;
+    /** The reason for what is pending when a client is closed. */
+    public static final Failure CLOSED = Failure.permanent(0, "the client was closed");
+    private static final AtomicInteger COUNT = new AtomicInteger();
+
+    private final EventLoop loop;
+    /* Created when it is needed, because it has a thread. Guarded by this. */
+    private @Nullable HttpClient http;
+    /* The open sockets, each with a future that completes when it has ended. Used on the event loop only. */
+    private final Map<JvmSocket, CompletableFuture<@Nullable Void>> sockets = new HashMap<>();
+    private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
+    /* Each fails a future that is not completed when the platform is closed. */
+    private final Set<Runnable> pending = ConcurrentHashMap.newKeySet();
+    private final JvmHttp requests;
+    private final Platform platform;
+
+    /** Creates a platform with a thread of its own. */
+    public ClientThread() {
+        this(new EventLoop("thalweg-" + COUNT.incrementAndGet()));
+    }
+
+    public ClientThread(EventLoop loop) {
+        this(loop, new JvmIds());
+    }
+
+    public ClientThread(EventLoop loop, Ids ids) {
+        this.loop = loop;
+        requests = new JvmHttp(this::http, loop);
+        platform = new Platform(loop, ids, this::open, requests);
+    }
+
+    public static ClientThread onVirtualThread() {
+        return new ClientThread(new EventLoop(Thread.ofVirtual().name("thalweg-" + COUNT.incrementAndGet()).factory(),
+                SafeLog.of(EventLoop.class)));
+    }
+
+    private synchronized HttpClient http() {
+        if (http == null) {
+            http = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
+            if (loop.ended()) {
+                http.shutdownNow();
+            }
+        }
+        return http;
+    }
+
+    private synchronized void closeHttp() {
+        if (http != null) {
+            http.shutdownNow();
+        }
+    }
+
+    public Platform platform() {
+        return platform;
+    }
+
+    public Executor executor() {
+        return loop::execute;
+    }
+
+    public <T extends @Nullable Object> CompletableFuture<T> call(Callable<T> task) {
+        CompletableFuture<T> future = future();
+        enter(future, () -> {
+            try {
+                future.complete(task.call());
+            } catch (Throwable e) {
+                future.completeExceptionally(e);
+            }
+        });
+        return future;
+    }
+
+    public CompletableFuture<@Nullable Void> run(Runnable task) {
+        return this.<@Nullable Void>call(() -> {
+            task.run();
+            return null;
+        });
+    }
+
+    public <T extends @Nullable Object> CompletableFuture<T> ask(Consumer<Outcome<T>> question) {
+        return ask(future(), question);
+    }
+
+    /** Like {@link #ask(Consumer)}, with a {@link #future} that the caller can complete, too. */
+    public <T extends @Nullable Object> CompletableFuture<T> ask(CompletableFuture<T> future,
+            Consumer<Outcome<T>> question) {
+        enter(future, () -> {
+            try {
+                question.accept(new Outcome<T>() {
+                    @Override
+                    public void succeeded(T value) {
+                        future.complete(value);
+                    }
+
+                    @Override
+                    public void failed(Failure failure) {
+                        future.completeExceptionally(new ServiceException(failure));
+                    }
+                });
+            } catch (Throwable e) {
+                future.completeExceptionally(e);
+            }
+        });
+        return future;
+    }
+
+    @Override
+    public void close() {
+        loop.execute(() -> {
+            List.copyOf(sockets.keySet()).forEach(JvmSocket::close);
+            CompletableFuture<?>[] farewells = sockets.values().toArray(CompletableFuture[]::new);
+            var unused = CompletableFuture.allOf(farewells).orTimeout(CLOSE_MILLIS, TimeUnit.MILLISECONDS)
+                    .whenComplete((nothing, error) -> loop.execute(() -> {
+                        // Their outcomes are called before the thread ends.
+                        requests.close();
+                        loop.execute(this::end);
+                    }));
+        });
+        if (!loop.inside() && !loop.ended()) {
+            closed.join();
+        }
+    }
+
+    private void end() {
+        loop.end();
+        closeHttp();
+        List.copyOf(pending).forEach(Runnable::run);
+        closed.complete(null);
+    }
+
+    /** A task with a result. */
+    public interface Task<R extends @Nullable Object> {
+        R run();
+    }
+
+    /** Returns a future that fails when the platform is closed before it is completed. */
+    public <T extends @Nullable Object> CompletableFuture<T> future() {
+        CompletableFuture<T> future = new ClientFuture<>(loop);
+        Runnable failing = () -> future.completeExceptionally(new ServiceException(CLOSED));
+        pending.add(failing);
+        var unused = future.whenComplete((result, error) -> pending.remove(failing));
+        return future;
+    }
+
+    /** Throws an {@link IllegalStateException} if the platform is closed. */
+    public void requireOpen() {
+        if (loop.ended()) {
+            throw new IllegalStateException("the client is closed");
+        }
+    }
+
+    public boolean isClosed() {
+        return loop.ended();
+    }
+
+    /** Returns whether the caller is on the client's thread. */
+    public boolean inside() {
+        return loop.inside();
+    }
+
+    /** Runs a task on the client's thread: now if the caller is there, and otherwise soon. */
+    public void execute(Runnable task) {
+        if (loop.inside()) {
+            task.run();
+        } else {
+            loop.execute(task);
+        }
+    }
+
+    /** Like {@link #execute(Runnable)}, for a task that completes a future. That fails if the platform is closed. */
+    public void execute(CompletableFuture<?> future, Runnable task) {
+        execute(task);
+        if (loop.ended()) {
+            // It may have ended after the caller's check, and then has dropped the task.
+            future.completeExceptionally(new ServiceException(CLOSED));
+        }
+    }
+
+    /**
+     * Runs a task on the client's thread and waits for it. What it throws is thrown here.
+     *
+     * @throws IllegalStateException if the platform is closed
+     */
+    public <R extends @Nullable Object> R runAndWait(Task<R> task) {
+        if (loop.inside()) {
+            return task.run();
+        }
+        // A future would wrap or unwrap what the task throws, and mistake some exceptions for its own failure.
+        ThrowableCollector thrown = new ThrowableCollector();
+        List<R> result = new ArrayList<>(1);
+        try {
+            run(() -> thrown.execute(task, same -> result.add(same.run()))).join();
+        } catch (CompletionException e) {
+            throw new IllegalStateException(CLOSED.message(), e.getCause());
+        } catch (CancellationException e) {
+            throw new IllegalStateException("the client is closed", e);
+        }
+        thrown.rethrow();
+        return result.get(0);
+    }
+
+    /** Returns the platform for documents that may only be edited on the client's thread: elsewhere, edits throw. */
+    public Platform strict() {
+        return new Platform(loop.strict(), platform.ids(), platform.sockets(), platform.http());
+    }
+
+    private void enter(CompletableFuture<?> future, Runnable task) {
+        if (!loop.inside() && loop.ended()) {
+            future.cancel(false);
+        } else {
+            execute(future, task);
+        }
+    }
+
+    private TextSocket open(String url, TextSocket.Listener listener) {
+        JvmSocket socket = new JvmSocket(loop, listener);
+        sockets.put(socket, socket.ended().thenRun(() -> loop.execute(() -> sockets.remove(socket))));
+        try {
+            var unused = http().newWebSocketBuilder().connectTimeout(CONNECT_TIMEOUT)
+                    .buildAsync(URI.create(url), socket).whenComplete((opened, error) -> {
+                        if (error != null) {
+                            socket.failed(error);
+                        }
+                    });
+        } catch (IllegalArgumentException e) {
+            socket.failed(e);
+        }
+        return socket;
+    }
+}

@@ -1,5 +1,0 @@
-/** What requests and WebSockets have in common: connections and their timeouts, certificates and origins. */
-@NullMarked
-package dev.thalweg.server.http.internal.connection;
-
-import org.jspecify.annotations.NullMarked;

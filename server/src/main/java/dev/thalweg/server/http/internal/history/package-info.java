@@ -1,5 +1,0 @@
-/** The history of documents: versions, restores and erasure. Start with {@code History}. */
-@NullMarked
-package dev.thalweg.server.http.internal.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** HTTP requests: their bodies and tokens, the REST routes, and pages. Start with {@code RestRoutes}. */
-@NullMarked
-package dev.thalweg.server.http.internal.rest;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** WebSockets and long polling: frames, slow readers, expiring tokens, and the sockets of local-first documents. */
-@NullMarked
-package dev.thalweg.server.http.internal.socket;
-
-import org.jspecify.annotations.NullMarked;

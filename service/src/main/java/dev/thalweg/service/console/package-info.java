@@ -1,8 +1,0 @@
-/**
- * The web console: pages for administrators, and for owners and admins of tenants, and the routes that they use. Start
- * with {@link dev.thalweg.service.console.Console}.
- */
-@NullMarked
-package dev.thalweg.service.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * What operators observe of a running service: metrics, health, logs. {@link dev.thalweg.service.operations.Operations}
- * answers their requests.
- */
-@NullMarked
-package dev.thalweg.service.operations;
-
-import org.jspecify.annotations.NullMarked;
