@@ -17,7 +17,7 @@ public final class BrowserPlatform {
     /**
      * Returns a platform with another WebSocket class.
      *
-     * @param webSocket see {@link BrowserSockets#BrowserSockets(JSObject)}
+     * @param webSocket a class with the constructor and events of the browser's {@code WebSocket}
      */
     public static Platform create(JSObject webSocket) {
         return new Platform(new BrowserTimers(), new BrowserIds(), new BrowserSockets(webSocket), new BrowserHttp());

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the dependencies between modules in the compiled classes. */
 @Tag("smoke")
 class ModuleDependenciesTest {
-    private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
+    static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
 
     private static final Set<String> CORE = Set.of("core/base", "core/crdt", "core/protocol", "core/dds", "core/client",
             "core/replication", "core/localfirst");
@@ -116,7 +116,7 @@ class ModuleDependenciesTest {
                 .check(CLASSES);
     }
 
-    private static Optional<String> module(JavaClass type) {
+    static Optional<String> module(JavaClass type) {
         return type.getSource().filter(source -> source.getUri().getScheme().equals("file"))
                 .map(source -> Path.of(source.getUri())).filter(path -> path.startsWith(ROOT))
                 .map(path -> ROOT.relativize(path).toString()).map(path -> path.substring(0, path.indexOf("/target/")));

@@ -1,12 +1,12 @@
 package dev.thalweg.bench;
 
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.library.cycle_detection.CycleDetector;
 import com.tngtech.archunit.library.cycle_detection.Edge;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,22 +18,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The packages of all modules have no cycles, except for those that released types force. A package named
- * {@code internal} and its subpackages count as a part of the package above. The main class of a program is above all
- * packages, unless another package uses it.
+ * The packages of all modules have no cycles. A package named {@code internal} and its subpackages count as a part of the
+ * package above, except in {@code service} and {@code web}, whose internal parts have no API above them. The main class of a
+ * program is above all packages, unless another package uses it.
  */
 class PackageCyclesTest {
     private static final String ROOT = "dev.thalweg.";
-
-    /**
-     * {@code ThalwegServer} starts these packages, and their released members take or implement settings, limits and
-     * monitors, which were released in its package. Neither can move.
-     */
-    private static final Set<Arrow> FORCED = Set.of(
-            new Arrow("server.embedded", "server"), // EmbeddedDocuments has ResourceLimits
-            new Arrow("server.http", "server"), // Listener takes ServerSettings
-            new Arrow("server.session", "server"), // Committer takes a ServerMonitor
-            new Arrow("server.sync", "server")); // SyncService takes ResourceLimits
 
     /** The dependencies between packages, each with an example. */
     private static final Map<Arrow, String> ARROWS = arrows();
@@ -51,15 +41,16 @@ class PackageCyclesTest {
     }
 
     @Test
-    void packagesHaveNoOtherCycles() {
-        assertThat(cycles(FORCED).stream().map(cycle -> cycle.stream()
+    void packagesHaveNoCycles() {
+        assertThat(cycles().stream().map(cycle -> cycle.stream()
                 .map(arrow -> "\n" + arrow.from + " -> " + arrow.to + ": " + ARROWS.get(arrow))
                 .collect(Collectors.joining()))).isEmpty();
     }
 
     @Test
-    void eachExceptionClosesACycle() {
-        assertThat(cycles(Set.of()).stream().flatMap(Collection::stream)).containsAll(FORCED);
+    void thePartsOfTheServerHaveNoCycles() {
+        slices().matching(ROOT + "server.internal.(*)..").should().beFreeOfCycles()
+                .check(ModuleDependenciesTest.CLASSES);
     }
 
     /** The order is that of the list in docs/architecture.md. */
@@ -77,11 +68,10 @@ class PackageCyclesTest {
                 .map(Dependency::getDescription)).isEmpty();
     }
 
-    private static List<List<Arrow>> cycles(Set<Arrow> ignored) {
+    private static List<List<Arrow>> cycles() {
         Set<String> packages = new HashSet<>();
         ARROWS.keySet().forEach(arrow -> packages.addAll(List.of(arrow.from, arrow.to)));
-        List<Arrow> arrows = ARROWS.keySet().stream().filter(arrow -> !ignored.contains(arrow)).toList();
-        return CycleDetector.detectCycles(packages, arrows).stream().map(cycle -> cycle.getEdges()).toList();
+        return CycleDetector.detectCycles(packages, ARROWS.keySet()).stream().map(cycle -> cycle.getEdges()).toList();
     }
 
     private static Map<Arrow, String> arrows() {
@@ -107,6 +97,7 @@ class PackageCyclesTest {
     }
 
     private static String packageOf(JavaClass type) {
-        return type.getPackageName().replaceFirst("\\.internal(\\..*)?$", "").replace(ROOT, "");
+        return type.getPackageName().replace(ROOT, "").replaceFirst("^(service|web)\\.internal\\.", "$1.")
+                .replaceFirst("\\.internal(\\..*)?$", "");
     }
 }
