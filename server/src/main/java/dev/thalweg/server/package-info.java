@@ -1,8 +1,6 @@
 /**
  * The collaboration service as a library. Start with {@link dev.thalweg.server.ThalwegServer};
- * {@link dev.thalweg.server.ServerSettings} and {@link dev.thalweg.server.Limit} configure it. The package {@code http}
- * accepts connections, {@code session} orders the operations of documents, {@code storage} persists them, and
- * {@code sync} serves local-first documents.
+ * {@link dev.thalweg.server.ServerSettings} and {@link dev.thalweg.server.Limit} configure it.
  */
 @NullMarked
 package dev.thalweg.server;

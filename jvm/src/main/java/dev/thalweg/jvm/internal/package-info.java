@@ -1,4 +1,4 @@
-/** What the packages of this module share. It is not API. */
+/** What the packages of this module share. */
 @NullMarked
 package dev.thalweg.jvm.internal;
 

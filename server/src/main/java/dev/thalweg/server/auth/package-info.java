@@ -1,7 +1,4 @@
-/**
- * Authorization: tenants with their keys, and the tokens signed with them. Start with
- * {@link dev.thalweg.server.auth.internal.TokenCheck}.
- */
+/** Tenants with the keys that sign their tokens. Start with {@link dev.thalweg.server.auth.Tenants}. */
 @NullMarked
 package dev.thalweg.server.auth;
 

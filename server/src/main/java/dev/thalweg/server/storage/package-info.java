@@ -1,6 +1,6 @@
 /**
- * Persistence of ordered documents: the log of sequenced messages and the objects of summaries, in SQLite or in memory.
- * Start with {@link dev.thalweg.server.storage.DocumentStore}.
+ * Persistence of ordered documents: the log of sequenced messages and the objects of summaries. Start with
+ * {@link dev.thalweg.server.storage.DocumentStore}.
  */
 @NullMarked
 package dev.thalweg.server.storage;

@@ -1,4 +1,4 @@
-/** What the commands of the service share: its storage and the order of its shutdown. Not API. */
+/** What the commands of the service share: its storage and the order of its shutdown. */
 @NullMarked
 package dev.thalweg.service.internal;
 

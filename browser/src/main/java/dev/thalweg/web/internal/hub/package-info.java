@@ -1,6 +1,5 @@
 /**
- * The compiled sync server for Cloudflare Workers and Deno. Start with {@link dev.thalweg.web.internal.hub.HubModule}. Not
- * part of the API.
+ * The compiled sync server for Cloudflare Workers and Deno. Start with {@link dev.thalweg.web.internal.hub.HubModule}.
  */
 @NullMarked
 package dev.thalweg.web.internal.hub;

@@ -1,4 +1,4 @@
-/** What the modules of Thalweg share about decoding: {@link Fault}. Not part of the API. */
+/** Canonical and binary encodings of JSON, and the faults of decoding. */
 @NullMarked
 package dev.thalweg.json.internal;
 

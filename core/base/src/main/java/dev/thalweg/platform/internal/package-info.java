@@ -1,4 +1,4 @@
-/** What the modules of Thalweg share about the platform: {@link Throwables}. Not part of the API. */
+/** What the modules share about failures and time. {@link RetryPolicy} decides which errors are permanent. */
 @NullMarked
 package dev.thalweg.platform.internal;
 

@@ -1,4 +1,4 @@
-/** What both implementations of {@link dev.thalweg.text.CollaborativeText} share. Not part of the API. */
+/** What both implementations of {@link dev.thalweg.text.CollaborativeText} share. */
 @NullMarked
 package dev.thalweg.text.internal;
 

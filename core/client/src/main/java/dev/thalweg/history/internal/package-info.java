@@ -1,5 +1,5 @@
 /**
- * The history of a service document, computed from its log and its summaries. Not API. Start with
+ * The history of a service document, computed from its log and its summaries. Start with
  * {@link dev.thalweg.history.internal.HistorySource}.
  */
 @NullMarked

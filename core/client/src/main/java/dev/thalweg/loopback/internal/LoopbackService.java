@@ -119,7 +119,7 @@ public final class LoopbackService implements ServiceFactory {
         }
     }
 
-    /** Lets the service answer the requests for changes and restores. Not API. */
+    /** Lets the service answer the requests for changes and restores. */
     public void replayWith(Replaying added) {
         replaying = added;
     }

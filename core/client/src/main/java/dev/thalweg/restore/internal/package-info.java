@@ -1,5 +1,5 @@
 /**
- * Gives a document the content that it had at an earlier point, with one ordinary edit. Only services use it. Not API.
+ * Gives a document the content that it had at an earlier point, with one ordinary edit. Only services use it.
  * Start with {@link dev.thalweg.restore.internal.Restorer}.
  */
 @NullMarked

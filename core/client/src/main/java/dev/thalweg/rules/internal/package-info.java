@@ -1,5 +1,5 @@
 /**
- * Finds the changes of a batch on a replica, and applies rules to them. Not API. Start with
+ * Finds the changes of a batch on a replica, and applies rules to them. Start with
  * {@link dev.thalweg.rules.internal.ChangeRecorder}.
  */
 @NullMarked

@@ -68,7 +68,7 @@ public interface Kernel<O extends ChannelOperation, E extends ChannelEvent> {
         return operation.repeatable(false) ? operation : null;
     }
 
-    /** Returns the means to remove pending operations that the service has rejected. Internal. */
+    /** Returns the means to remove pending operations that the service has rejected. */
     default Withdrawal<O, E> withdrawal() {
         return new Withdrawal<>(this);
     }

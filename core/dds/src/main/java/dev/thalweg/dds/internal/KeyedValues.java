@@ -229,7 +229,7 @@ public final class KeyedValues<E extends ChannelEvent> {
     }
 
     /**
-     * Reports the effects of an operation on the sequenced entries. Internal.
+     * Reports the effects of an operation on the sequenced entries.
      *
      * @param prefix that of a key's place
      */
@@ -246,7 +246,7 @@ public final class KeyedValues<E extends ChannelEvent> {
         }
     }
 
-    /** Returns the target of an operation, which differs for a clear and for each key. Internal. */
+    /** Returns the target of an operation, which differs for a clear and for each key. */
     public static List<Object> targets(KeyedOperation operation, String prefix) {
         return List.of(operation instanceof KeyedOperation.Clear ? List.of(prefix) : place(operation, prefix));
     }

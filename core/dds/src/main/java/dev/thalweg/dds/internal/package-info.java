@@ -1,6 +1,7 @@
 /**
- * Compressed ids, which a container shares with its channels, and descriptions of changes. Not API. Start with
- * {@link dev.thalweg.dds.internal.DocumentIds} and {@link dev.thalweg.dds.internal.Describer}.
+ * What the implementations of DDSes share. Start with {@link Kernel}, the state machine behind a DDS.
+ * {@link KeyedValues} has the rules of maps, {@link DocumentIds} the compressed ids, and {@link Describer} describes
+ * changes.
  */
 @NullMarked
 package dev.thalweg.dds.internal;

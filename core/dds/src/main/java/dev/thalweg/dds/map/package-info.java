@@ -1,6 +1,5 @@
 /**
- * SharedMap, a last-writer-wins key-value map, compatible with Fluid. Start with {@link dev.thalweg.dds.map.SharedMap};
- * its rules are in {@link dev.thalweg.dds.internal.KeyedValues}.
+ * SharedMap, a last-writer-wins key-value map, compatible with Fluid. Start with {@link dev.thalweg.dds.map.SharedMap}.
  */
 @NullMarked
 package dev.thalweg.dds.map;

@@ -1,4 +1,4 @@
-/** Types that other packages of Thalweg need from {@code eventgraph}. They are not part of the API. */
+/** The JSON of events and changes, and what sessions and stores need from documents. */
 @NullMarked
 package dev.thalweg.eventgraph.internal;
 

@@ -1,6 +1,6 @@
 /**
- * Open local-first documents and their stores on a device, for the clients in Java and JavaScript. Start with
- * {@link dev.thalweg.sync.internal.OpenDocument}. Not part of the API.
+ * Open local-first documents, their stores on a device, and the messages and journals of hubs. Start with
+ * {@link dev.thalweg.sync.internal.OpenDocument}.
  */
 @NullMarked
 package dev.thalweg.sync.internal;

@@ -1,6 +1,6 @@
 /**
- * The rules for tokens that all services share. Start with {@link dev.thalweg.protocol.internal.TokenRules}. Not part
- * of the API.
+ * The requests for connections, and the rules for tokens that all services share. Start with
+ * {@link dev.thalweg.protocol.internal.TokenRules}.
  */
 @NullMarked
 package dev.thalweg.protocol.internal;

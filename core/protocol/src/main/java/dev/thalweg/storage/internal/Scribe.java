@@ -85,7 +85,7 @@ public final class Scribe {
         return create(store, documentId, content, values, time, null);
     }
 
-    /** Does the same, and stores who has created the document if that is known. Not API. */
+    /** Does the same, and stores who has created the document if that is known. */
     public static Scribe create(SummaryStore store, String documentId, SummaryNode.Tree content, ProtocolState values,
             double time, @Nullable Creator creator) throws ProtocolException {
         if (store.objects().ref(documentId) != null) {

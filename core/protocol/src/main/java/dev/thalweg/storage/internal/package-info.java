@@ -1,4 +1,7 @@
-/** Formats of summaries that clients and the service share. It is not part of the API. */
+/**
+ * Writes and reads summaries, in clients and in the service. Start with {@link SummaryStore}; {@link Scribe} decides
+ * which summary becomes the latest. No I/O; the caller provides an {@link ObjectStore}.
+ */
 @NullMarked
 package dev.thalweg.storage.internal;
 

@@ -1,5 +1,5 @@
 /**
- * The blocks of a stored text, which all formats share, and what services use of this module. Not API. Start with
+ * The blocks of a stored text, which all formats share, and what services use of this module. Start with
  * {@link dev.thalweg.richtext.internal.BlockReader}.
  */
 @NullMarked

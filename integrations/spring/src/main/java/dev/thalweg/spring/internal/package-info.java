@@ -1,4 +1,4 @@
-/** The beans of the starter. It is not API. */
+/** The beans of the starter. */
 @NullMarked
 package dev.thalweg.spring.internal;
 

@@ -1,4 +1,4 @@
-/** What the service needs to know about the tables of journals. Not API. */
+/** What the service needs to know about the tables of journals. */
 @NullMarked
 package dev.thalweg.journals.internal;
 

@@ -1,5 +1,5 @@
 /**
- * What imports of files and the inbox need of comments. Not API. Start with
+ * What imports of files and the inbox need of comments. Start with
  * {@link dev.thalweg.jvm.comments.internal.ImportedThread}.
  */
 @NullMarked

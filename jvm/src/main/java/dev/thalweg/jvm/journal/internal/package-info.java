@@ -1,4 +1,4 @@
-/** What copies need from journals. No API. */
+/** What copies need from journals. */
 @NullMarked
 package dev.thalweg.jvm.journal.internal;
 

@@ -1,4 +1,4 @@
-/** How records are stored, both as nodes of trees and as JSON values. It is not API. */
+/** How records are stored, both as nodes of trees and as JSON values. */
 @NullMarked
 package dev.thalweg.jvm.tree.internal;
 

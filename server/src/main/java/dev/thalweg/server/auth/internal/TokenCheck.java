@@ -93,14 +93,14 @@ public final class TokenCheck {
         };
     }
 
-    /** Returns the credential of a token for a tenant that is valid apart from its scopes, or null. Not API. */
+    /** Returns the credential of a token for a tenant that is valid apart from its scopes, or null. */
     public @Nullable Credential identify(String token, String tenantId) {
         Checked checked = check(token, tenantId, null);
         return checked.validation instanceof TokenValidation.Invalid(TokenError error)
                 && !(error instanceof TokenError.MissingScope) ? null : checked.credential;
     }
 
-    /** Returns an empty set of connections whose tokens are checked like these. Not API. */
+    /** Returns an empty set of connections whose tokens are checked like these. */
     public OpenConnections connections() {
         return new OpenConnections(revocations, token -> check(token, null, null).credential, tenants::keys, clock);
     }

@@ -16,7 +16,7 @@ public final class TokenSigner {
         return CompactToken.sign(claims.toJson(), key);
     }
 
-    /** Returns a signed token that can be revoked by its session and revision. Not API. */
+    /** Returns a signed token that can be revoked by its session and revision. */
     public static String signCredential(Credential credential, byte[] key) {
         return CompactToken.sign(credential.claims().toJson().with(Credential.CLAIM, credential.claim()), key);
     }

@@ -1,4 +1,4 @@
-/** Revocation of tokens and of open connections. Start with {@code Authority}. */
+/** Checks tokens, and revokes them with their open connections. Start with {@code TokenCheck} and {@code Authority}. */
 @NullMarked
 package dev.thalweg.server.auth.internal;
 

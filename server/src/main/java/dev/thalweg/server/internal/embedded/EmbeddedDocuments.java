@@ -54,7 +54,7 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, Document
         return new EmbeddedServiceFactory(this, null, new Grant(access, null), new ClientTimers(timers));
     }
 
-    /** Does the same for an access that can be revoked, and that includes local-first documents. Not API. */
+    /** Does the same for an access that can be revoked, and that includes local-first documents. */
     public ServiceFactory open(DocumentAccess access, ProgramAccess revocable, SyncHost localFirst,
             Management management, Platform client) {
         return new EmbeddedLocalFirst(this, localFirst, management, new Grant(access, revocable),

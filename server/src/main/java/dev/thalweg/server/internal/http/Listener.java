@@ -136,7 +136,7 @@ public final class Listener {
         return new NettyLoop(loops.next(), socketContext.fatal());
     }
 
-    /** Enables the routes that manage documents. Not API. */
+    /** Enables the routes that manage documents. */
     public void serve(Management management) {
         front.routes().serve(management);
     }
@@ -179,7 +179,7 @@ public final class Listener {
         }
     }
 
-    /** Handles a connection of another server in this process. Returns false unless it listens. Not API. */
+    /** Handles a connection of another server in this process. Returns false unless it listens. */
     public boolean accept(ForwardedChannel channel) {
         return loops.accepted().accept(channel);
     }
@@ -199,7 +199,7 @@ public final class Listener {
         return socketContext.open().get();
     }
 
-    /** Returns the connections with a valid token. Not API. */
+    /** Returns the connections with a valid token. */
     public OpenConnections connections() {
         return socketContext.connections();
     }

@@ -86,7 +86,7 @@ public final class Committer {
         return full == null ? usage.full(tenantId, creates) : full;
     }
 
-    /** Returns the quotas and the usage of tenants. Not API. */
+    /** Returns the quotas and the usage of tenants. */
     public TenantUsage usage() {
         return usage;
     }
@@ -97,7 +97,7 @@ public final class Committer {
     }
 
     /**
-     * Creates a document with objects of another one, on the calling thread. Not API.
+     * Creates a document with objects of another one, on the calling thread.
      *
      * @param bytes the size of those objects
      */
@@ -110,7 +110,7 @@ public final class Committer {
         monitor.created(create.document());
     }
 
-    /** Stores an attachment in a bucket, on the calling thread, unless it returns false. Not API. */
+    /** Stores an attachment in a bucket, on the calling thread, unless it returns false. */
     public boolean putExternal(ExternalBlobs blobs, DocumentKey document, GitBlob attachment) throws StoreException {
         boolean stored = blobs.put(document, attachment);
         if (stored) {

@@ -30,7 +30,7 @@ public interface DocumentHost {
      */
     CompletableFuture<Void> stop(String reason, long millis);
 
-    /** Returns whether the edits of a document are committed elsewhere before they are stored. Not API. */
+    /** Returns whether the edits of a document are committed elsewhere before they are stored. */
     default boolean writesThrough(DocumentKey key) {
         return false;
     }

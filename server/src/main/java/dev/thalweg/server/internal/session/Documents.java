@@ -55,7 +55,7 @@ public final class Documents implements DocumentHost {
                 new Replicas(store, ResourceLimits.DEFAULT, workers));
     }
 
-    /** Creates documents whose replicas have their own limits, threads and checks. Not API. */
+    /** Creates documents whose replicas have their own limits, threads and checks. */
     public Documents(DocumentStore store, Committer committer, ResourceLimits limits, Executor workers,
             LongSupplier clock, ServerMonitor monitor, int blockSize, Replicas replicas) {
         this.store = store;
@@ -63,7 +63,7 @@ public final class Documents implements DocumentHost {
                 clock, monitor, blockSize, replicas);
     }
 
-    /** Sets what performs the requests to change a history. Not API. */
+    /** Sets what performs the requests to change a history. */
     public void rewriteWith(RewriteRequest.Handler handler) {
         rewriter = handler;
     }
@@ -77,7 +77,7 @@ public final class Documents implements DocumentHost {
 
     /**
      * Runs a task on a document, which is loaded if it is not open. In a cluster, only its owner may call this: loading
-     * takes the document away from any other node. Not API.
+     * takes the document away from any other node.
      *
      * @param loop handles the document if it is not open
      * @return fails with a {@link NoSuchElementException} if there is no such document, with a {@link StoreException} if
@@ -123,7 +123,7 @@ public final class Documents implements DocumentHost {
     }
 
     /**
-     * Closes all documents, and refuses to load any. Not API.
+     * Closes all documents, and refuses to load any.
      *
      * @param reason for people, or null to load documents again
      */

@@ -31,12 +31,12 @@ public final class TenantUsage {
         this.workers = workers;
     }
 
-    /** Returns the current quotas. Not API. */
+    /** Returns the current quotas. */
     public TenantLimits limits() {
         return limits;
     }
 
-    /** Replaces the quotas of a tenant; the settings apply to those that are missing. Not API. */
+    /** Replaces the quotas of a tenant; the settings apply to those that are missing. */
     public void setQuota(String tenantId, Map<Limit, Long> quotas) {
         limits.set(tenantId, quotas);
         if (quotas.isEmpty()) {
@@ -44,7 +44,7 @@ public final class TenantUsage {
         }
     }
 
-    /** Measures what a tenant has stored. Blocks. Not API. */
+    /** Measures what a tenant has stored. Blocks. */
     public ManagedStore.Usage measure(String tenantId) throws StoreException {
         if (!(store instanceof ManagedStore managed)) {
             throw new StoreException(store.getClass().getName() + " cannot be measured, because it is no ManagedStore");
@@ -53,7 +53,7 @@ public final class TenantUsage {
         return meter == null ? managed.usage(tenantId) : meter.measure();
     }
 
-    /** Reserves space within the quota of a tenant. Blocks. Not API. */
+    /** Reserves space within the quota of a tenant. Blocks. */
     public Reservation reserve(String tenantId, long bytes, int documents) {
         StorageMeter meter = meter(tenantId, documents > 0);
         return meter == null ? Reservation.UNLIMITED : meter.reserve(bytes, documents);
@@ -106,7 +106,7 @@ public final class TenantUsage {
         }
     }
 
-    /** Returns the bytes that a write counts for. Not API. */
+    /** Returns the bytes that a write counts for. */
     public static long size(StoreWrite write) {
         return switch (write) {
             case StoreWrite.Create create -> size(create.objects());

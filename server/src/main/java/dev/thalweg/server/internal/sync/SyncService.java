@@ -332,7 +332,7 @@ public final class SyncService implements SyncHost {
     }
 
     /**
-     * Releases all documents, and refuses to load any. Not API.
+     * Releases all documents, and refuses to load any.
      *
      * @param reason for people, or null to load documents again
      */
@@ -376,7 +376,7 @@ public final class SyncService implements SyncHost {
         }, outcome);
     }
 
-    /** Sets what learns the id of a document's first author, before their events are stored. It may block. Not API. */
+    /** Sets what learns the id of a document's first author, before their events are stored. It may block. */
     public void onCreating(BiConsumer<DocumentKey, String> listener) {
         creating = listener;
     }

@@ -320,7 +320,6 @@ public final class MemoryStore implements ManagedStore, Feeds.Store, RefChange.S
         bytes -= removed == null ? 0 : ENTRY + removed.body().length;
     }
 
-    /** Not API. */
     @Override
     public synchronized boolean change(RefChange change) {
         Document document = documents.get(change.document());
@@ -334,7 +333,6 @@ public final class MemoryStore implements ManagedStore, Feeds.Store, RefChange.S
         return true;
     }
 
-    /** Not API. */
     @Override
     @SuppressWarnings("NonAtomicVolatileUpdate") // only changed under the lock
     public synchronized boolean rewrite(LogRewrite rewrite) {
@@ -352,7 +350,6 @@ public final class MemoryStore implements ManagedStore, Feeds.Store, RefChange.S
         return true;
     }
 
-    /** Not API. */
     @Override
     public Feeds feeds() {
         return feeds;

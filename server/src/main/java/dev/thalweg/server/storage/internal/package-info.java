@@ -1,4 +1,4 @@
-/** Parts of the stores that the production service uses as well. No API. */
+/** The store in memory, and the parts of the stores that the production service uses as well. */
 @NullMarked
 package dev.thalweg.server.storage.internal;
 

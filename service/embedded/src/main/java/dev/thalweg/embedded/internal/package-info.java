@@ -1,4 +1,4 @@
-/** What the embedded service shares with the production service. Not API. */
+/** What the embedded service shares with the production service. */
 @NullMarked
 package dev.thalweg.embedded.internal;
 

@@ -1,4 +1,4 @@
-/** The S3 client of the production jar and of the starter. Not API. */
+/** The S3 client of the production jar and of the starter. */
 @NullMarked
 package dev.thalweg.s3.internal;
 

@@ -1,6 +1,6 @@
 /**
  * Copies, backs up, verifies and restores all data of a service. Start with
- * {@link dev.thalweg.service.internal.backup.Backup}. No API.
+ * {@link dev.thalweg.service.internal.backup.Backup}.
  */
 @NullMarked
 package dev.thalweg.service.internal.backup;

@@ -1,4 +1,4 @@
-/** The commands and their arguments. Start with {@code ServiceCommand}. Not API. */
+/** The commands and their arguments. Start with {@code ServiceCommand}. */
 @NullMarked
 package dev.thalweg.service.internal.cli;
 

@@ -71,7 +71,7 @@ public final class Metrics implements ServerMonitor, AutoCloseable {
         meters.observe(server, summaries);
     }
 
-    /** Adds the metrics of the connections to a database. Not API. */
+    /** Adds the metrics of the connections to a database. */
     public void observe(PoolUsage pool) {
         Gauge.builder("thalweg.pool.connections", pool.active()::getAsInt).tag("state", "active").register(registry);
         Gauge.builder("thalweg.pool.connections", pool.idle()::getAsInt).tag("state", "idle").register(registry);

@@ -25,7 +25,7 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
-/** A connection to a store in IndexedDB, which all pages of an origin can use at the same time. Not API. */
+/** A connection to a store in IndexedDB, which all pages of an origin can use at the same time. */
 /*
  * A client announces each write on a BroadcastChannel, with the key of the document. An empty message says that the
  * store is being cleared.

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the unsaved work of a container without a store, so that the next page of a browser's tab can continue with it.
- * {@code docs/specifications/storage.md} has the format. Not API.
+ * {@code docs/specifications/storage.md} has the format.
  */
 /*
  * The container gets the batch ids and the StoredCopy of a stored one, but that copy has neither a summary nor messages.

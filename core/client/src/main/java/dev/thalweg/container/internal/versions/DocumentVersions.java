@@ -74,7 +74,7 @@ public final class DocumentVersions {
         open(new EarlierVersion(services.service().open(documentId), null), schema, outcome);
     }
 
-    /** Like {@link #openLatest}, for a state that can be brought up to date. Not API. */
+    /** Like {@link #openLatest}, for a state that can be brought up to date. */
     public void keepLatest(ContainerSchema schema, Outcome<UpdatedContainer> outcome) {
         DocumentService document = services.service().open(documentId);
         UpdatedContainer state = new UpdatedContainer(document);
@@ -101,7 +101,7 @@ public final class DocumentVersions {
                         point.get("summary") instanceof JsonString commit ? commit.value() : "", sequenceNumber))));
     }
 
-    /** Opens a draft of the state after a message. It fails like {@link #openAt}. Not API. */
+    /** Opens a draft of the state after a message. It fails like {@link #openAt}. */
     public void draft(int sequenceNumber, ContainerSchema schema, Outcome<OpenDraft> outcome) {
         DocumentService document = services.service().open(documentId);
         find(document, sequenceNumber,
@@ -110,7 +110,7 @@ public final class DocumentVersions {
 
     /**
      * Opens a draft of the state with all stored edits. If the schema adds missing initial objects, they are added to the
-     * document before. Not API.
+     * document before.
      */
     public void draft(ContainerSchema schema, Outcome<OpenDraft> outcome) {
         draftOfLatest(schema, Outcome.then(outcome, draft -> {
@@ -131,7 +131,7 @@ public final class DocumentVersions {
         OpenDraft.open(services, document, new EarlierVersion(document, null), schema, outcome);
     }
 
-    /** Sends a request about the history. The result has the changes of all pages. Not API. */
+    /** Sends a request about the history. The result has the changes of all pages. */
     public void request(HistoryRequest request, JsonObject arguments, Outcome<JsonObject> outcome) {
         if (!request.reads() && services.client().mode() == ConnectionMode.READ) {
             outcome.failed(Failure.permanent(403, "this client is read-only"));
@@ -185,7 +185,7 @@ public final class DocumentVersions {
     }
 
     /**
-     * Creates a document with the latest state after an edit, and without what has been removed. Not API.
+     * Creates a document with the latest state after an edit, and without what has been removed.
      *
      * @param newId   the id of the new document, or an empty string to let the service choose one
      * @param outcome receives {@code id} and {@code retained}; fails like {@link #copy}

@@ -1,6 +1,5 @@
 /**
- * A sequence with the merge rules of Fluid's merge tree, for strings and other DDSes with positions. It is not part of
- * the API. Start with {@link dev.thalweg.dds.sequence.internal.Sequence}.
+ * A sequence with the merge rules of Fluid's merge tree, for strings and other DDSes with positions. Start with {@link dev.thalweg.dds.sequence.internal.Sequence}.
  */
 @NullMarked
 package dev.thalweg.dds.sequence.internal;

@@ -1,5 +1,5 @@
 /**
- * The formats and merge rules of SharedTree. Not API. Start with {@link dev.thalweg.dds.tree.internal.TreeKernel}.
+ * The formats and merge rules of SharedTree. Start with {@link dev.thalweg.dds.tree.internal.TreeKernel}.
  */
 @NullMarked
 package dev.thalweg.dds.tree.internal;

@@ -1,6 +1,6 @@
 /**
  * The sync API for runtimes with one thread and a key-value store, such as Cloudflare Workers and Deno. Start with
- * {@link dev.thalweg.sync.internal.edge.EdgeService}. Not part of the API.
+ * {@link dev.thalweg.sync.internal.edge.EdgeService}.
  */
 @NullMarked
 package dev.thalweg.sync.internal.edge;

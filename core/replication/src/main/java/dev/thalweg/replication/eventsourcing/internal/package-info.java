@@ -1,4 +1,4 @@
-/** What a node finds out about its journal after a restart. Not part of the API. */
+/** What a node finds out about its journal after a restart. */
 @NullMarked
 package dev.thalweg.replication.eventsourcing.internal;
 

@@ -1,5 +1,5 @@
 /**
- * Stores and reads the notifications of an {@link dev.thalweg.spring.Inbox}. Not API.
+ * Stores and reads the notifications of an {@link dev.thalweg.spring.Inbox}.
  * {@link dev.thalweg.spring.internal.inbox.RunningInbox} connects the parts, which a comment passes in this order:
  *
  * <ol>

@@ -1,5 +1,5 @@
 /**
- * Keeps the documents of a {@link dev.thalweg.spring.RowLink} equal to their rows. It is no API. {@code RowLinks} starts
+ * Keeps the documents of a {@link dev.thalweg.spring.RowLink} equal to their rows. {@code RowLinks} starts
  * a {@code RunningLink} for each bean. A {@code Table} describes the record, and a {@code Row} has its values on either
  * side. The five executors named below are those of {@code LinkThreads}.
  *

@@ -470,7 +470,6 @@ public final class ServiceCluster implements AutoCloseable {
         return members.size();
     }
 
-    /** Not API. */
     public ClusterStatus status() {
         Membership current = membership;
         return current == null ? new ClusterStatus(false, true, Set.of()) : current.status();

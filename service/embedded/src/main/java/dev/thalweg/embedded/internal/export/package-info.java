@@ -1,4 +1,4 @@
-/** The files to which documents and tenants are exported. Not API. */
+/** The files to which documents and tenants are exported. */
 @NullMarked
 package dev.thalweg.embedded.internal.export;
 

@@ -1,4 +1,4 @@
-/** The stored tenants of an embedded service, and their deletion. Not API. */
+/** The stored tenants of an embedded service, and their deletion. */
 @NullMarked
 package dev.thalweg.embedded.internal.tenants;
 

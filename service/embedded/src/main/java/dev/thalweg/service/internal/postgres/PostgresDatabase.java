@@ -57,7 +57,7 @@ public final class PostgresDatabase implements AutoCloseable {
         return open(settings, () -> settings);
     }
 
-    /** Does the same with a password that can change. Not API. */
+    /** Does the same with a password that can change. */
     public static PostgresDatabase open(PostgresSettings settings, LoginSource login) throws StoreException {
         return open(settings, login, true);
     }
@@ -218,7 +218,7 @@ public final class PostgresDatabase implements AutoCloseable {
         }
     }
 
-    /** Returns the attachments that are in a bucket. Not API. */
+    /** Returns the attachments that are in a bucket. */
     public PostgresAttachments attachments() {
         return attachments;
     }
@@ -278,7 +278,7 @@ public final class PostgresDatabase implements AutoCloseable {
         return writing;
     }
 
-    /** Returns the use of the connections, or null if the pool is an application's. Not API. */
+    /** Returns the use of the connections, or null if the pool is an application's. */
     public @Nullable PoolUsage poolUsage() {
         return connections instanceof OwnPool own ? own.usage() : null;
     }

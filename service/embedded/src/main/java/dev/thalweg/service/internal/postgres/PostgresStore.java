@@ -103,7 +103,6 @@ public final class PostgresStore
         commits.write(group);
     }
 
-    /** Not API. */
     @Override
     public CopyingStore copies() {
         return new PostgresCopies(database);
@@ -242,7 +241,6 @@ public final class PostgresStore
         return stored == null ? null : stored.fetch(database.attachments(), document);
     }
 
-    /** Not API. */
     @Override
     public ExternalBlobs externalBlobs() {
         return database.attachments();
@@ -257,7 +255,6 @@ public final class PostgresStore
                 }, ObjectRow::info);
     }
 
-    /** Not API. */
     @Override
     public ObjectBatches.Queries batches(DocumentKey document) {
         return new PostgresBatches(readers, database.attachments(), document);
@@ -375,13 +372,11 @@ public final class PostgresStore
         return cleaning.deleteObjects(document, ids, known, uploadedSince);
     }
 
-    /** Not API. */
     @Override
     public boolean change(RefChange change) throws StoreException {
         return cleaning.changeRef(change);
     }
 
-    /** Not API. */
     @Override
     public boolean rewrite(LogRewrite rewrite) throws StoreException {
         synchronized (compressing) {
@@ -403,13 +398,11 @@ public final class PostgresStore
         return availability.writes().problem();
     }
 
-    /** Not API. */
     @Override
     public WriteHealth writeHealth() {
         return availability.writes();
     }
 
-    /** Not API. */
     @Override
     public Feeds feeds() {
         return new PostgresFeeds(database.pool());

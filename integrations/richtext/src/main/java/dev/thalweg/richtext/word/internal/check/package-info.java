@@ -1,5 +1,5 @@
 /**
- * Checks the words of a redline and of a merged answer, and lists the changes of a file. It is no API. It uses none of
+ * Checks the words of a redline and of a merged answer, and lists the changes of a file. It uses none of
  * the code that matches texts for these calls, so that a fault there cannot hide itself.
  *
  * <p>{@code PlainFile} and {@code PlainText} read a file and a document as a list of {@code Span}s, and {@code Names}

@@ -1,5 +1,5 @@
 /**
- * The ZIP package of a Word file and the vocabulary of its XML. It is no API.
+ * The ZIP package of a Word file and the vocabulary of its XML.
  *
  * <p>{@code Archive} inflates the parts, and {@code PackageReader} parses each into an {@code Element}, within each
  * {@code Limit}. {@code Origin} has our custom properties. {@code StyleSheet}, {@code Marks}, {@code Colors} and

@@ -1,5 +1,5 @@
 /**
- * Writes the differences between two texts into the XML of a Word file, as tracked changes. It is no API.
+ * Writes the differences between two texts into the XML of a Word file, as tracked changes.
  *
  * <p>{@code NodeParser} reads each element as a {@code Node}, whose children follow the {@code ElementOrder}.
  * {@code Patcher} gets both texts as lists of {@code Unit}, and explains the phases: {@code Fields}, {@code Matching}

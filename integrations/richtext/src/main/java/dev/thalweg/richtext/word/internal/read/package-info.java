@@ -1,5 +1,5 @@
 /**
- * Reads a Word file as rich text. It is no API.
+ * Reads a Word file as rich text.
  *
  * <p>{@code BodyReader} walks the paragraphs and tables. It asks {@code Headlines}, {@code Numbering}, {@code Labels}
  * and {@code TableGrid} what they are, and {@code BlockMarkers} writes that as {@code Entries}. {@code InlineReader}

@@ -1,5 +1,5 @@
 /**
- * Writes our changes into the last received Word file. It is no API.
+ * Writes our changes into the last received Word file.
  *
  * <p>{@code Redline} opens that file as a {@code PatchedPackage}. {@code RedlineText} turns its text and ours into
  * units, with {@code RedlineRows} for tables and {@code ParagraphBreaks} for struck paragraphs, and the package

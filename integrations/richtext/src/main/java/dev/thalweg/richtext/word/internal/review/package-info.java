@@ -1,5 +1,5 @@
 /**
- * Merges a returned Word file as suggestions and comments. It is no API.
+ * Merges a returned Word file as suggestions and comments.
  *
  * <p>{@code FileSearch} finds the file from which it was made, if necessary by its {@code Phrases}. That becomes a
  * {@code SentFile}, with {@code KnownChanges} if it was imported. In a negotiation, {@code ChangeTracing} finds its

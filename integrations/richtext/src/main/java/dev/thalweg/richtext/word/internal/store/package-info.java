@@ -1,5 +1,5 @@
 /**
- * What a document stores of Word files: their text, comments and pictures, and the files themselves. It is no API.
+ * What a document stores of Word files: their text, comments and pictures, and the files themselves.
  *
  * <p>{@code Settings} and {@code ServiceCalls} give access to the document. A file enters it as {@code Uploads},
  * {@code NewText} and {@code NewThreads}. No sent file has {@code ConflictNotes} and {@code InternalComments}.

@@ -1,5 +1,5 @@
 /**
- * Writes rich text as a new Word file. It is no API.
+ * Writes rich text as a new Word file.
  *
  * <p>{@code BodyWriter} writes the blocks of a {@code Snapshot}, and numbers them with {@code TypedNumbers},
  * {@code ListWriter} and {@code ClauseLists}. {@code RunWriter} writes their content, with {@code ReferenceWriter},
