@@ -15,11 +15,16 @@ public final class Tables {
     private final TableEditor editor;
     private final UnaryOperator<String> authors;
 
+    /** Not API: a client opens tables. */
     public Tables(TableEditor editor) {
         this(editor, agent -> agent);
     }
 
-    /** @param authors returns the author for whom an agent writes */
+    /**
+     * Not API: a client opens tables.
+     *
+     * @param authors returns the author for whom an agent writes
+     */
     public Tables(TableEditor editor, UnaryOperator<String> authors) {
         this.editor = editor;
         this.authors = authors;

@@ -24,6 +24,7 @@ public final class TypedList<E> {
     private final ListEditor editor;
     private final Codec<E> codec;
 
+    /** Not API: a client opens lists. */
     public TypedList(ListEditor editor, Codec<E> codec) {
         this.editor = editor;
         this.codec = codec;

@@ -1,5 +1,6 @@
 package dev.thalweg.json;
 
+import dev.thalweg.json.internal.JsonDepth;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +20,7 @@ public final class JsonObject implements JsonValue {
     private static final int LINEAR = 8;
 
     /** A depth that it is known not to exceed, or 0. Only the reader that creates it sets this. */
-    public int depthBound;
+    int depthBound;
 
     private final String[] names;
     private final JsonValue[] values;
@@ -66,6 +67,19 @@ public final class JsonObject implements JsonValue {
     /** Returns the number of members. */
     public int size() {
         return size;
+    }
+
+    /** Returns whether it has more levels of nested arrays and objects than a limit. It is one level itself. */
+    public boolean isDeeperThan(int levels) {
+        if (depthBound != 0 && depthBound <= levels) {
+            return false;
+        }
+        for (int i = 0; levels > 0 && i < size(); i++) {
+            if (JsonDepth.exceeds(value(i), levels - 1)) {
+                return true;
+            }
+        }
+        return levels == 0;
     }
 
     /** Returns the name of the member at an index from 0. */

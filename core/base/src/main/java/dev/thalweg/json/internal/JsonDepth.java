@@ -36,16 +36,7 @@ public final class JsonDepth {
                     return true;
                 }
             }
-        } else if (value instanceof JsonObject object && (object.depthBound == 0 || object.depthBound > levels)) {
-            if (levels == 0) {
-                return true;
-            }
-            for (int i = 0; i < object.size(); i++) {
-                if (exceeds(object.value(i), levels - 1)) {
-                    return true;
-                }
-            }
         }
-        return false;
+        return value instanceof JsonObject object && object.isDeeperThan(levels);
     }
 }

@@ -25,7 +25,7 @@ public enum OrMapMode {
         return word;
     }
 
-    /** Returns an empty map. */
+    /** Returns an empty map. Not API. */
     public HidingMap<OrMapValue> empty() {
         return HidingMap.of(this::read);
     }
