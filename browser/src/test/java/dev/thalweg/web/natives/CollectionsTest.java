@@ -62,7 +62,8 @@ class CollectionsTest {
 
     @Test
     void aSortedListNeedsOneComparisonForEachItem() {
-        List<Integer> list = new dev.thalweg.web.internal.natives.util.ArrayList<>(IntStream.range(0, 1000).boxed().toList());
+        List<Integer> list = new dev.thalweg.web.internal.natives.util.ArrayList<>(
+                IntStream.range(0, 1000).boxed().toList());
         int[] comparisons = {0};
         list.sort((one, other) -> {
             comparisons[0]++;
@@ -74,7 +75,8 @@ class CollectionsTest {
     @Test
     void removingManyItemsDoesNotMoveTheRestForEach() {
         int[] moved = {0};
-        List<Integer> list = new dev.thalweg.web.internal.natives.util.ArrayList<>(IntStream.range(0, 1000).boxed().toList()) {
+        List<Integer> list = new dev.thalweg.web.internal.natives.util.ArrayList<>(
+                IntStream.range(0, 1000).boxed().toList()) {
             @Override
             public Integer remove(int index) {
                 moved[0] += size() - index;

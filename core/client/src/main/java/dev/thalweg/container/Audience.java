@@ -13,5 +13,6 @@ public interface Audience {
     Map<String, Client> members();
 
     /** Returns a client by its id, or null if it is unknown. */
-    @Nullable Client member(String clientId);
+    @Nullable
+    Client member(String clientId);
 }

@@ -165,7 +165,8 @@ public interface Container {
     ConnectionState connectionState();
 
     /** Returns the client id of the current connection, or null without one. */
-    @Nullable String clientId();
+    @Nullable
+    String clientId();
 
     /**
      * Connects, and reconnects whenever the connection is lost, until {@link #disconnect}. Does nothing if this is

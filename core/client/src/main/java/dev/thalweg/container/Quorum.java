@@ -23,8 +23,10 @@ public interface Quorum extends Roster {
     Map<String, Member> members();
 
     /** Returns a member by its client id, or null if there is none. */
-    @Nullable Member member(String clientId);
+    @Nullable
+    Member member(String clientId);
 
     /** Returns the accepted value of a key, or null if there is none. */
-    @Nullable JsonValue value(String key);
+    @Nullable
+    JsonValue value(String key);
 }

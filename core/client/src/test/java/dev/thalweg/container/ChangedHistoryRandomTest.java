@@ -118,9 +118,10 @@ class ChangedHistoryRandomTest {
                 Container container = device.peer.container;
                 assertThat(container.disposed()).as("%s", device.peer.events(ContainerEvent.Closed.class)).isFalse();
                 for (String key : device.peer.gauges().keys()) {
-                    assertThat(ContainerRuntime.of(container)
-                            .parts.metadata.sameDocument(origins.getOrDefault(key, new DocumentMetadata())
-                            .value())).as("%s belongs to this document", key).isTrue();
+                    assertThat(ContainerRuntime.of(container).parts.metadata
+                            .sameDocument(origins.getOrDefault(key, new DocumentMetadata())
+                                    .value()))
+                            .as("%s belongs to this document", key).isTrue();
                 }
                 if (container.connectionState() == ConnectionState.CONNECTED && !container.dirty()
                         && container.sequenceNumber() == rig.service.sequenceNumber(rig.documentId)

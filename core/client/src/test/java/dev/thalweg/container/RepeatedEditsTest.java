@@ -280,8 +280,8 @@ class RepeatedEditsTest {
         earlier.disconnect();
         root(earlier).remove(0, 1);
         earlier.flush();
-        List<StoredOperation> removal = ContainerRuntime.of(earlier).submissions.pending.batches.getFirst()
-                .operations.stream()
+        List<StoredOperation> removal = ContainerRuntime.of(earlier).submissions.pending.batches.getFirst().operations
+                .stream()
                 .map(StoredOperation::of).toList();
         copy.batches.add(new StoredBatch("earlier_[1]", copy.end(), copy.end(), copy.end(), removal));
 

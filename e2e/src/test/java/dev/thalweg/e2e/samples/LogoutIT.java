@@ -199,7 +199,8 @@ class LogoutIT {
 
     private static void awaitWaiting(Statement sql, String lock) {
         await().atMost(WAIT).pollInterval(Duration.ofMillis(10)).until(() -> {
-            try (ResultSet found = sql.executeQuery("select from pg_locks where not granted and locktype = '" + lock + "'")) {
+            try (ResultSet found = sql
+                    .executeQuery("select from pg_locks where not granted and locktype = '" + lock + "'")) {
                 return found.next();
             }
         });

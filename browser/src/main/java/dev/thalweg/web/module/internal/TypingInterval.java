@@ -32,7 +32,7 @@ final class TypingInterval {
         ContainerRuntime.of(container).batchOrder().setTypingInterval(millis);
         Subscription page = PageEvents
                 .onVisibility((hidden, ending) -> ContainerRuntime.of(container).batchOrder()
-                .setTypingInterval(hidden ? 0 : millis));
+                        .setTypingInterval(hidden ? 0 : millis));
         Subscription unused = container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed) {
                 page.cancel();

@@ -96,7 +96,7 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
         try {
             ContainerReplica replica = new ContainerReplica(types,
                     new ReplicaSource(document.documentId, document.latestSummary(),
-                    Long.MAX_VALUE, new HashMap<>()).whenLoaded(loaded -> LastPlaces.follow(loaded, false)));
+                            Long.MAX_VALUE, new HashMap<>()).whenLoaded(loaded -> LastPlaces.follow(loaded, false)));
             while (replica.sequenceNumber() < proposal.referenceSequenceNumber()) {
                 replica.apply(document.log().get(replica.sequenceNumber()));
             }

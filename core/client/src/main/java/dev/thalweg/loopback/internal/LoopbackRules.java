@@ -74,7 +74,7 @@ final class LoopbackRules implements LoopbackChecks {
         StoredSummary latest = document.latestSummary();
         ContainerReplica replica = new ContainerReplica(types,
                 new ReplicaSource(document.documentId, latest, Long.MAX_VALUE, new HashMap<>())
-                .whenLoaded(loaded -> LastPlaces.follow(loaded, true)));
+                        .whenLoaded(loaded -> LastPlaces.follow(loaded, true)));
         SubstituteSummary.Parent parent = new SubstituteSummary.Parent(latest.handle(), replica.sequenceNumber(),
                 latest.tree());
         while (replica.sequenceNumber() < message.referenceSequenceNumber()) {

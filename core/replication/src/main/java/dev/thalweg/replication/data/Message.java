@@ -101,7 +101,7 @@ sealed interface Message {
      */
     record Consent(String requester, int number, List<String> names, String replica, @Nullable JsonValue time)
             implements
-            Message {}
+                Message {}
 
     /** Contains the sender's latest pruning round. */
     record Pruned(PruningRound currentRound) implements Message {}

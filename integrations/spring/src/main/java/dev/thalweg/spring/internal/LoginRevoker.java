@@ -69,7 +69,8 @@ final class LoginRevoker implements SmartLifecycle, AutoCloseable {
             pending.remove(login);
             return true;
         } catch (ServerException | RuntimeException e) {
-            LOG.log(level, "The pages of " + SafeLog.value(login.target.user()) + " still have access after a logout", e);
+            LOG.log(level, "The pages of " + SafeLog.value(login.target.user()) + " still have access after a logout",
+                    e);
             return false;
         }
     }

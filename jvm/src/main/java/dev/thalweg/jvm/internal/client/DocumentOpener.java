@@ -222,7 +222,7 @@ public final class DocumentOpener {
         return ask(outcome -> {
             Outcome<OpenDraft> opened = Outcome.then(outcome,
                     copy -> outcome.succeeded(kept(
-                    end -> new DraftDocument<>(platform, copy, type, counted(idOrUrl, end)))));
+                            end -> new DraftDocument<>(platform, copy, type, counted(idOrUrl, end)))));
             if (sequenceNumber == null) {
                 versions.draft(type.schema(), opened);
             } else {

@@ -90,7 +90,7 @@ final class DocumentMigration<T> {
         }
         try (AbstractDocument<Container> document = opened(
                 documents.openAs(id, DocumentType.of(migration.type().schema()),
-                migration.includesLocked() ? MigrationClients.OF_LOCKED : MigrationClients.OF_UNLOCKED))) {
+                        migration.includesLocked() ? MigrationClients.OF_LOCKED : MigrationClients.OF_UNLOCKED))) {
             document.onUnsentEdit(edit -> {});
             document.<Boolean>future(answer -> whenConnected(document.value(), answer)).get();
             return document.<Boolean>future(answer -> edit(document.value(), answer)).get() || !complete;

@@ -56,7 +56,8 @@ final class Markup {
 
     private static String paragraphs(int count, String who) {
         return IntStream.range(0, count)
-                .mapToObj(room -> "<p id=rule-" + room + " class=rule>Each " + who + " returns the key of room <b class=room>"
+                .mapToObj(room -> "<p id=rule-" + room + " class=rule>Each " + who
+                        + " returns the key of room <b class=room>"
                         + room + "</b> before noon.</p>")
                 .collect(Collectors.joining("\n"));
     }

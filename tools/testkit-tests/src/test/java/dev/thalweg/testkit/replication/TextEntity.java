@@ -17,7 +17,7 @@ import java.util.List;
  */
 record TextEntity(boolean deletesEvents, String unknown, List<String> returned)
         implements
-        EventSourced<String, String, String> {
+            EventSourced<String, String, String> {
     TextEntity(boolean deletesEvents, String unknown) {
         this(deletesEvents, unknown, new ArrayList<>());
     }

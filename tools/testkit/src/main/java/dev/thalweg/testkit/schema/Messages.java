@@ -1,15 +1,15 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.Simple.ANY;
-import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
-import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
-import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 import static dev.thalweg.testkit.schema.JsonType.constant;
 import static dev.thalweg.testkit.schema.JsonType.object;
 import static dev.thalweg.testkit.schema.JsonType.optional;
 import static dev.thalweg.testkit.schema.JsonType.ref;
 import static dev.thalweg.testkit.schema.JsonType.required;
 import static dev.thalweg.testkit.schema.JsonType.tuple;
+import static dev.thalweg.testkit.schema.JsonType.Simple.ANY;
+import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
+import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
+import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Client;

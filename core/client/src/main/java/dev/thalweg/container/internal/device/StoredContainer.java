@@ -336,8 +336,8 @@ public final class StoredContainer {
             // A blob depends on no state, and the edits with its handle may have been sent.
             if (recreated || StoredBlobs.content(edit) == null) {
                 unsent.add(edit);
-            } else if (ContainerRuntime.of(replacement.container())
-                    .parts.blobs.find(StoredBlobs.localId(edit)) == null) {
+            } else if (ContainerRuntime.of(replacement.container()).parts.blobs
+                    .find(StoredBlobs.localId(edit)) == null) {
                 copy.addUnsent(List.of(StoredBlobs.deferred(edit, true)));
             }
         }

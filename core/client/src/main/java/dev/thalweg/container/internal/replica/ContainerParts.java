@@ -97,7 +97,7 @@ public record ContainerParts(ContainerRuntime container) {
         // The upload keeps retention from deleting the bytes before the next summary refers to them.
         ContainerRuntime.of(later).service().readBlob(String.valueOf(container.parts.blobs.find(name)),
                 Outcome.then(outcome,
-                bytes -> ContainerRuntime.of(later)
-                .parts.blobs.upload(ContainerRuntime.of(later).service(), bytes, name, outcome)));
+                        bytes -> ContainerRuntime.of(later).parts.blobs.upload(ContainerRuntime.of(later).service(),
+                                bytes, name, outcome)));
     }
 }

@@ -81,7 +81,8 @@ public final class DeletedBlocks {
         List<LocatedBlock> remaining = new ArrayList<>();
         for (LocatedBlock block : column) {
             Name name = Name.next(characters(block.units), counts);
-            if (!names.contains(name) || copies.getOrDefault(block.text(), 0) < 2 || !Terms.take(block.text(), missing)) {
+            if (!names.contains(name) || copies.getOrDefault(block.text(), 0) < 2
+                    || !Terms.take(block.text(), missing)) {
                 remaining.add(block);
             }
         }

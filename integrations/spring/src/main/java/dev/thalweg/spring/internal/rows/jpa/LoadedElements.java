@@ -83,7 +83,8 @@ final class LoadedElements {
     }
 
     private List<?> values() {
-        return select(persister.isManyToMany() ? "id(e)" : "e", Object.class).stream().filter(Objects::nonNull).toList();
+        return select(persister.isManyToMany() ? "id(e)" : "e", Object.class).stream().filter(Objects::nonNull)
+                .toList();
     }
 
     private <T> List<T> select(String expressions, Class<T> type) {

@@ -202,7 +202,8 @@ final class WriteLocks {
             // As for an entity, the next attempt needs no comparison if this one fails.
             boolean differs = true;
             try {
-                differs = (counts != null && !counts.beforeUpdate(persister, list)) || hasOtherElements(persister, list);
+                differs = (counts != null && !counts.beforeUpdate(persister, list))
+                        || hasOtherElements(persister, list);
             } finally {
                 if (differs) {
                     outdated(list);

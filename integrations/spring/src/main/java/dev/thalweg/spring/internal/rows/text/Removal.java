@@ -28,7 +28,8 @@ public record Removal(String earlier, BitSet removed) {
 
     /** Takes back the changes that have led to a text. Returns {@link #NONE} unless one has removed the end of a block. */
     static Removal of(SharedString text, List<Change> changes) {
-        if (changes.stream().noneMatch(each -> each.kind() == Change.Kind.REMOVE && text(each.before()).contains("\n"))) {
+        if (changes.stream()
+                .noneMatch(each -> each.kind() == Change.Kind.REMOVE && text(each.before()).contains("\n"))) {
             return NONE;
         }
         StringBuilder characters = new StringBuilder();
@@ -46,7 +47,8 @@ public record Removal(String earlier, BitSet removed) {
             } else if (change.kind() == Change.Kind.REMOVE) {
                 String gone = text(change.before());
                 characters.insert(at, gone);
-                fates.insert(at, String.valueOf(isSuggested(change.before()) ? SUGGESTED : REMOVED).repeat(gone.length()));
+                fates.insert(at,
+                        String.valueOf(isSuggested(change.before()) ? SUGGESTED : REMOVED).repeat(gone.length()));
             }
         }
         return withoutSuggested(characters, fates);
@@ -65,7 +67,8 @@ public record Removal(String earlier, BitSet removed) {
     }
 
     private static String text(@Nullable JsonValue content) {
-        return content instanceof JsonObject run && run.get("text") instanceof JsonString words ? words.value() : MARKER;
+        return content instanceof JsonObject run && run.get("text") instanceof JsonString words ? words.value()
+                : MARKER;
     }
 
     private static boolean isSuggested(@Nullable JsonValue content) {
