@@ -16,6 +16,7 @@ import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.ComponentType;
+import org.hibernate.type.Type;
 
 /** Compares the keys, values or embeddables with which Hibernate has loaded a collection with its table. */
 final class LoadedElements {
@@ -41,11 +42,17 @@ final class LoadedElements {
         return !list.isDirectlyAccessible() && list.getStoredSnapshot() instanceof Collection
                 && mapping.getKeyDescriptor().getTargetPart().isEntityIdentifierMapping()
                 && (persister.isManyToMany() || mapping.getElementDescriptor().asBasicValuedModelPart() != null
-                        || persister.getElementType() instanceof ComponentType);
+                        || elementType(persister) instanceof ComponentType);
+    }
+
+    // Hibernate 6 and 7 have no other way from a collection to the type with which LoadedStates compares columns.
+    @SuppressWarnings("removal")
+    private static Type elementType(CollectionPersister persister) {
+        return persister.getElementType();
     }
 
     boolean areOutdated() {
-        if (persister.getElementType() instanceof ComponentType type) {
+        if (elementType(persister) instanceof ComponentType type) {
             return !areEqual(type, embeddables(type));
         }
         return !ValueSets.counts(values()).equals(ValueSets.counts(
@@ -54,7 +61,7 @@ final class LoadedElements {
 
     /** Returns whether the table has further elements. */
     boolean areIncomplete() {
-        List<?> stored = persister.getElementType() instanceof ComponentType type ? embeddables(type) : values();
+        List<?> stored = elementType(persister) instanceof ComponentType type ? embeddables(type) : values();
         return stored.size() > loaded.size();
     }
 
