@@ -89,6 +89,8 @@ class PagesRandomIT {
                     .until(() -> Boolean.TRUE.equals(page.evaluate("asks()"))
                             || wiki.authors().keySet().containsAll(unstored));
         }
+        // A document that an error closes meanwhile says so. Its work must still be shown in the end.
+        browser.expect("was closed with edits that neither the store ada nor the service has");
         steps.add(full ? "fill the storage" : "free the storage");
         fullSince = full ? made.size() : -1;
         page.evaluate("full => { storageFull = full; }", full);
