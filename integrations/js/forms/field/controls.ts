@@ -266,9 +266,12 @@ export class ControlField extends Field {
                 this.type();
             }
         };
-        on("input", typed);
+        let changed: string | undefined;
+        // flatpickr sends `input` after `change`, which must not remove the question that this has raised.
+        on("input", () => this.question && control.value === changed || typed());
         on("change", (event) => {
             const { isTrusted } = event;
+            changed = control.value;
             if (isChoice(control)) {
                 // A widget may report what the binding has shown, which is nothing if the stored value has no option.
                 if (!isTrusted && !this.typed && chosenIn(this.controls).join("\n") === this.shown) {

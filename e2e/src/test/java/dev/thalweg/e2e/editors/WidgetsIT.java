@@ -101,6 +101,8 @@ class WidgetsIT extends OrderForms {
         ada.waitForFunction("extras.get('shipped') === '2032-01-01'");
         ada.keyboard().type("2031");
         ada.locator("#status").click();
+        assertThat(ada.locator(".thalweg-error")).containsText("2032-01-01");
+        ada.getByText("Save my value").click();
 
         assertThat(bob.locator(".shipped")).hasValue("05.06.2031");
         assertThat(ada.locator("#status")).hasText("connected");
