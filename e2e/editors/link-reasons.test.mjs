@@ -26,7 +26,8 @@ test("the option language is sent with each request for a token", async () => {
 });
 
 test("each key in the link's sources has a translation", () => {
-    const keys = readdirSync(SOURCES).flatMap((file) => [...readFileSync(`${SOURCES}/${file}`, "utf8").matchAll(/"((?:link|reason)[A-Z]\w+)"/g)].map(([, key]) => key));
+    const keys = readdirSync(SOURCES, { recursive: true }).filter((file) => file.endsWith(".java"))
+        .flatMap((file) => [...readFileSync(`${SOURCES}/${file}`, "utf8").matchAll(/"((?:link|reason)[A-Z]\w+)"/g)].map(([, key]) => key));
     assert.ok(keys.length > 10, `only ${keys.length} keys were found`);
     // The reason of an invalid row has the application's own messages.
     assert.deepEqual(keys.filter((key) => shown("Reworded", "de", { key, arguments: ["{{tag}}"] }) === "Reworded"), ["linkRowInvalid"]);

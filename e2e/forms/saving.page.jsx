@@ -10,6 +10,7 @@ import { bindForm } from "thalweg/forms";
 import { useField, useForm } from "thalweg/react";
 import { whenSaved } from "thalweg/stores";
 import { client, id, newLine } from "./client.ts";
+import { watchFormats } from "./node_modules/thalweg/document/formats.js";
 import { configurations, schema } from "./target/schema.ts";
 
 const container = await client.openExisting(id, schema, { store: sessionStorage.getItem("store") ?? undefined });
@@ -43,7 +44,7 @@ function show(html) {
 }
 
 await container.connected();
-Object.assign(window, { bindForm, client, container, id, order, schema, show, whenSaved, saves: 0 });
+Object.assign(window, { bindForm, client, container, id, order, schema, show, watchFormats, whenSaved, saves: 0 });
 addEventListener("thalweg-saved", () => window.saves++);
 document.body.append(Object.assign(document.createElement("thalweg-status"), { container }));
 show(sessionStorage.getItem("html") ?? "");

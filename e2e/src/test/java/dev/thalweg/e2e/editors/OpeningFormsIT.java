@@ -88,7 +88,9 @@ class OpeningFormsIT extends CompleteForms {
 
     @Test
     void aValueInTheFormatOfAnotherReleaseAsksForAReload() throws IOException {
-        show("<thalweg-document><form><input name='due' type='date' aria-label='Due'></form></thalweg-document>");
+        show("<form><input name='due' type='date' aria-label='Due'></form>");
+        // thalweg-document does this for the documents that it opens.
+        ada.evaluate("watchFormats(container)");
         setOnline(false);
         ada.evaluate("void (order.due = '2031-04-09T08:00')");
         assertThat(status()).containsText("The application is being updated");
