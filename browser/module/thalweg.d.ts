@@ -1449,6 +1449,9 @@ export type Reading<T> =
     | { readonly kind: "decoded"; readonly value: T }
     | { readonly kind: "notDecoded"; readonly raw: JsonValue; readonly reason: string };
 
+/** The type of the values of a codec. */
+export type TypeOf<C> = C extends Codec<infer T> ? T : never;
+
 /** Flattens an intersection of object types. */
 type Flat<T> = { readonly [Name in keyof T]: T[Name] };
 
