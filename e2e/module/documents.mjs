@@ -141,7 +141,7 @@ const ended = (async () => {
         assert.equal(state.votes.value, 14);
     }
 })();
-await ada.close();
+await assert.rejects(ada.close(), { message: `document ${id} was closed with edits that the service has not acknowledged` });
 await Promise.all([rejected, ended]);
 await assert.rejects(ada.synced(), { code: "state" });
 assert.throws(() => ada.initialObjects.votes.increment(1), { code: "state" });

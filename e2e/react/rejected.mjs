@@ -60,6 +60,9 @@ console.log("rejected");
 
 const returned = [];
 request.onReturnedWork((work) => returned.push(work));
+// The work of the rejections above has waited for a listener.
+await until(() => returned.length === 2);
+assert.deepEqual(returned.splice(0).map(({ document }) => document.initialObjects.header.get("status")), ["approved", "approved"]);
 request.disconnect();
 for (const [key, value] of [["title", "Two cranes"], ["amount", 40]]) {
     request.edit(() => header.set(key, value));

@@ -64,9 +64,10 @@ for await (const line of createInterface({ input: process.stdin })) {
       each.unsent = [];
       each.container.onUnsentEdit((edit) => each.unsent.push(edit));
       each.use(record, (root) => {
-        root.name = `Offline${record}`;
-        root.weight = record === "1" ? 9 : "9";
-        root.parts[0].label = "Gasket";
+        // The edits of one batch would be returned together.
+        each.container.edit(() => (root.name = `Offline${record}`));
+        each.container.edit(() => (root.weight = record === "1" ? 9 : "9"));
+        each.container.edit(() => (root.parts[0].label = "Gasket"));
       });
     }
     print("edited");

@@ -39,14 +39,14 @@ class SpringTenantsIT {
             const configuration = new TreeViewConfiguration({ schema: factory.object("Order", { mail: factory.string }) });
             const initialize = ({ tree }) => tree.viewWith(configuration).initialize({ mail: "" });
             Object.assign(globalThis, stores, { backendOptions, handedOver: [],
-                async load(store, tenant) {
-                    const client = new ThalwegClient({ ...await backendOptions("/thalweg", { tenant }), store });
+                async load(store, tenant, userId) {
+                    const client = new ThalwegClient({ ...await backendOptions("/thalweg", { tenant }), store, userId });
                     const container = await client.open("order", { initialObjects: { map: SharedMap, tree: SharedTree } }, { initialize });
                     container.onUnsentEdit((edit) => void handedOver.push(edit));
                     return { client, container, ...container.initialObjects };
                 },
-                async show(store, tenant) {
-                    Object.assign(globalThis, await load(store, tenant));
+                async show(store, tenant, userId) {
+                    Object.assign(globalThis, await load(store, tenant, userId));
                     bindForm(document.forms[0], { container, value: tree.viewWith(configuration).root });
                     document.querySelector("thalweg-status").container = container;
                     globalThis.state = stores.statusStore(container);
@@ -133,10 +133,10 @@ class SpringTenantsIT {
                 return (await sendUnsent(client)).map(({ tenant, id }) => `${tenant} ${id}`);"""))
                 .isEqualTo(List.of("acme order"));
 
-        // A tab of the previous tenant starts from the store, and then asks for a token.
+        // A tab of the previous tenant that knows its user starts from the store, and then asks for a token.
         Page earlier = browser.beside(page);
         earlier.route("**/thalweg/service*", Route::abort);
-        earlier.evaluate("show('ada', 'acme')");
+        earlier.evaluate("show('ada', 'acme', 'ada')");
         earlier.waitForFunction("state.get().closed?.status === 401");
         assertThat(earlier.evaluate("container.close().then(() => handedOver)")).isEqualTo(List.of());
         earlier.close();
