@@ -84,7 +84,8 @@ class CustomersDescriptionIT {
             assertThat(ada.locator("#customer")).hasCSS("background-color", "rgb(31, 34, 40)");
             Axe.findsNothingSerious(ada, "dark");
             bob.context().clearCookies();
-            upload(bob, "late.png", picture(), "You are no longer logged in.");
+            // The error page of the sample is public, so Spring Security responds with 403 instead of 401.
+            upload(bob, "late.png", picture(), "you may have to log in again");
             List.of(ada, bob).forEach(page -> page.navigate("about:blank"));
         }
     }
