@@ -73,7 +73,7 @@ public final class AccountTables {
         from.setAutoCommit(false);
         to.setAutoCommit(false);
         try (Statement delete = to.createStatement()) {
-            requireKnown(from, "account_history", "");
+            requireKnown(from, "account_history", "/dev/thalweg/service/accounts/");
             if (exists(from, "account_addition_history")) {
                 requireKnown(from, "account_addition_history", "/dev/thalweg/service/access/");
             }
