@@ -42,6 +42,8 @@ final class Change {
     int decidedAfter;
     /** Whether a user who may only suggest can make it. */
     boolean suggests;
+    /** The word for which it suggests a colour, or null. */
+    String coloured;
     /** Whether it writes what the schema of the tree allows, but not the application's type. */
     boolean invalid;
     boolean upgrades;

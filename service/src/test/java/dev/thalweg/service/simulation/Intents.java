@@ -185,6 +185,11 @@ final class Intents {
         boolean overtaken = withdrawn == null || change.tab != tab || !Collections.disjoint(change.context, withdrawn)
                 || !Collections.disjoint(change.context, concurrent);
         if (reason.startsWith("The suggestion was decided")) {
+            if (change.coloured != null) {
+                // It would replace the colour that another user has suggested meanwhile.
+                return overtaken && world.changes.stream()
+                        .anyMatch(other -> change.coloured.equals(other.coloured) && other.tab.user != tab.user);
+            }
             // An undo cannot bring back the whole suggestion if another page has changed its words since the decision.
             return change.decides && (overtaken || !Collections.disjoint(change.touched,
                     oracle.touched(change.decidedAfter, change.seen, (number, author) -> author.tab() != tab)));

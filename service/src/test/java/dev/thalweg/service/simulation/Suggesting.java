@@ -125,6 +125,7 @@ final class Suggesting {
                 || insertion != null && SuggestionKeys.author(insertion).equals(user.name)) {
             return false;
         }
+        edits.change.coloured = word.entry.name();
         JsonValue before = SuggestionKeys.baseAttributes(attributes).get(SuggestionOracle.COLOR);
         JsonValue after = JsonValue.of("tint of " + SuggestionKeys.id(tag));
         word.text.annotateRange(word.start, word.end(), JsonObject.of(SuggestionOracle.COLOR, after, key,
