@@ -101,6 +101,7 @@ class ConsoleAccessIT extends ConsoleFixture {
         assertThat(page.locator(".lead")).containsText("the password of dora@example.org");
         fill(page, Map.of("New password", "another " + PASSWORD));
         click(page, "Set password");
+        assertThat(heading(page)).hasText("The password was set");
         page.getByText("Back to the console").click();
         assertThat(heading(page)).hasText("Overview");
         fill(first, Map.of("Email", "dora@example.org", "Password", "another " + PASSWORD));

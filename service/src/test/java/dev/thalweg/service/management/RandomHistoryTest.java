@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -136,6 +137,8 @@ class RandomHistoryTest {
     /* Returns the last sequence number. */
     private static int edit(SharedDocument<Container> ada, SharedDocument<Container> bob, Random random) {
         bob.onReturnedWork(work -> {});
+        List<String> codes = new CopyOnWriteArrayList<>();
+        bob.onRejectedEdit(edit -> codes.add(edit.code()));
         for (int round = 0; round < ROUNDS; round++) {
             bob.disconnect();
             for (int step = 0; step < 7; step++) {
@@ -146,10 +149,11 @@ class RandomHistoryTest {
             }
             get(ada.synced());
             bob.connect();
-            get(bob.synced());
+            until(() -> !bob.isDirty());
             int reached = Math.max(ada.sequenceNumber(), bob.sequenceNumber());
             until(() -> Math.min(ada.sequenceNumber(), bob.sequenceNumber()) >= reached);
         }
+        assertThat(codes).allMatch(code -> code.startsWith("late-"));
         return bob.sequenceNumber();
     }
 

@@ -87,7 +87,10 @@ class ReloadedReplicaTest {
             cook.edit(shelf -> draft.insertText(0, "Soup? "));
             get(cook.synced());
             assertThat(seen).isEqualTo(ruled ? List.of("recipes[stew]") : List.of());
-            assertThat(cook.undo()).isTrue();
+            // The two insertions, and the removal.
+            for (int step = 0; step < 3; step++) {
+                assertThat(cook.undo()).isTrue();
+            }
             get(cook.synced());
             assertThat(cook.<Boolean>read(shelf -> shelf.recipes().has("stew"))).isTrue();
         }

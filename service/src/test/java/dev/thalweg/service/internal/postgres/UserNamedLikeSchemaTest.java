@@ -24,7 +24,7 @@ class UserNamedLikeSchemaTest {
         assertThat(warnings).hasSize(1);
         assertThat(query(application, "SELECT current_schema()")).isEqualTo("shop");
 
-        query(application, warnings.getFirst().replaceFirst(".*run: ", ""));
+        query(application, warnings.getFirst().replaceFirst(".* run '(.*)'\\.", "$1"));
         assertThat(query(application, "SELECT current_schema()")).isEqualTo("public");
         assertThat(warnings(service)).isEmpty();
         assertThat(warnings(new PostgresSettings(service.url(), server.user(), null))).isEmpty();
