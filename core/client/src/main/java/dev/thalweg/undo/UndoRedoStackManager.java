@@ -408,7 +408,8 @@ public final class UndoRedoStackManager {
             done = true;
         } finally {
             applying = null;
-            if (done && skipped.size() < parts) {
+            // A pending clear of an empty map has no parts yet, but must still spare the keys that others write meanwhile.
+            if (done && (parts == 0 || skipped.size() < parts)) {
                 step.undone = revert;
                 step.group = null;
                 to.addLast(step);

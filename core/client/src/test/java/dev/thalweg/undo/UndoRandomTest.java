@@ -389,7 +389,8 @@ class UndoRandomTest {
                         assertThat(now).as("undid another's").isEqualTo(before.get(place));
                     }
                 }
-                if (!current.isEmpty()) {
+                // A step of which all is skipped leaves the stacks.
+                if (!current.isEmpty() && (outcome.done() > 0 || skipped.isEmpty())) {
                     to.addLast(current);
                 }
                 for (Entry entry : current) {
