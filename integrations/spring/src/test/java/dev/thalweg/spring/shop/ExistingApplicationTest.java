@@ -65,7 +65,8 @@ class ExistingApplicationTest {
             assertThat(responses()).isEqualTo(responses);
             assertThat(send("GET", "/admin/filters", "admin").body().split(" "))
                     .containsExactlyInAnyOrder(
-                            (filters + " thalwegPreloads thalwegSharedPort thalwegStaleCookies").split(" "));
+                            (filters + " thalwegLogins thalwegPreloads thalwegSharedPort thalwegStaleCookies")
+                                    .split(" "));
             assertThat(List.of(token(null), token(""), token("eve"))).map(HttpResponse::statusCode)
                     .containsExactly(401, 401, 403);
             editsTheRow(((JsonObject) JsonValue.parse(token("ada").body())).string("token"));
