@@ -102,6 +102,7 @@ final class Shrink {
         // The first child has the externs.
         GlobalNames.rewrite(Trees.last(compiler.getRoot()));
         Statements.rewrite(compiler.getRoot());
+        Catches.rewrite(Trees.last(compiler.getRoot()));
         return exported(compiler.toSource(), outside);
     }
 
