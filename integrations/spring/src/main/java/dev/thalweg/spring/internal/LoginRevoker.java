@@ -2,8 +2,8 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerException;
-import dev.thalweg.server.auth.internal.Postponement.Store;
 import dev.thalweg.server.auth.internal.Revocation.Target;
+import dev.thalweg.server.internal.Postponement.Store;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

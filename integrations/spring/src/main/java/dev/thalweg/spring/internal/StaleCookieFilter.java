@@ -1,7 +1,7 @@
 package dev.thalweg.spring.internal;
 
-import dev.thalweg.server.auth.internal.Postponement;
 import dev.thalweg.server.auth.internal.Revocation;
+import dev.thalweg.server.internal.Postponement;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;

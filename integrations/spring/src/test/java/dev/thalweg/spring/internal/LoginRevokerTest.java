@@ -3,8 +3,8 @@ package dev.thalweg.spring.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.thalweg.server.auth.internal.Postponement;
 import dev.thalweg.server.auth.internal.Revocation.Target;
+import dev.thalweg.server.internal.Postponement;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,4 +1,4 @@
-package dev.thalweg.server.auth.internal;
+package dev.thalweg.server.internal;
 
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.auth.internal.Revocation.Target;
