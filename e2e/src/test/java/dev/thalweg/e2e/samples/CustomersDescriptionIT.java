@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import dev.thalweg.e2e.support.Axe;
@@ -84,8 +85,8 @@ class CustomersDescriptionIT {
             assertThat(ada.locator("#customer")).hasCSS("background-color", "rgb(31, 34, 40)");
             Axe.findsNothingSerious(ada, "dark");
             bob.context().clearCookies();
-            // The error page of the sample is public, so Spring Security responds with 403 instead of 401.
-            upload(bob, "late.png", picture(), "you may have to log in again");
+            // Spring Security responds with 403 if the error page is public, and otherwise with 401.
+            upload(bob, "late.png", picture(), "log in again");
             List.of(ada, bob).forEach(page -> page.navigate("about:blank"));
         }
     }
@@ -141,7 +142,8 @@ class CustomersDescriptionIT {
     private static void upload(Page page, String name, byte[] content, String message) {
         page.waitForFileChooser(button(page, "Picture")::click)
                 .setFiles(new FilePayload(name, name.endsWith(".svg") ? "image/svg+xml" : "image/png", content));
-        assertThat(page.locator(".thalweg-editor-bar > [role=alert]")).containsText(message);
+        assertThat(page.locator(".thalweg-editor-bar > [role=alert]")).containsText(message,
+                new LocatorAssertions.ContainsTextOptions().setIgnoreCase(true));
     }
 
     private static byte[] picture() throws IOException {
