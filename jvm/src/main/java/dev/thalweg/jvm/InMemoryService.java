@@ -1,8 +1,8 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.container.AutomaticSummaries;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.summary.AutomaticSummaries;
 import dev.thalweg.history.internal.InMemoryReplaying;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.internal.SafeLog;

@@ -166,7 +166,7 @@ public final class ThalwegClient implements AutoCloseable {
      * Creates a client that also writes summaries of its documents while it is the elected summarizer, whether or not the
      * service writes summaries itself. Sends nothing yet.
      *
-     * @param summaries when summaries are written, for example {@link dev.thalweg.container.internal.summary.AutomaticSummaries#DEFAULT}
+     * @param summaries when summaries are written, for example {@link dev.thalweg.container.AutomaticSummaries#DEFAULT}
      */
     public static ThalwegClient at(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTypes types, Client client,
             SummaryPolicy summaries) {

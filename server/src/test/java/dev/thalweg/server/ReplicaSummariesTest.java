@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.container.AutomaticSummaries;
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
@@ -12,7 +13,6 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.SummaryReport;
-import dev.thalweg.container.internal.summary.AutomaticSummaries;
 import dev.thalweg.container.internal.summary.FallbackSummaries;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;

@@ -4,11 +4,11 @@ import static dev.thalweg.e2e.support.StockDocument.line;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.container.AutomaticSummaries;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.summary.AutomaticSummaries;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;

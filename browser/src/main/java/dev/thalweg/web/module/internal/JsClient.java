@@ -1,11 +1,11 @@
 package dev.thalweg.web.module.internal;
 
+import dev.thalweg.container.AutomaticSummaries;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.internal.NamedDocuments;
-import dev.thalweg.container.internal.summary.AutomaticSummaries;
 import dev.thalweg.container.internal.summary.FallbackSummaries;
 import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.container.internal.versions.OpenDraft;

@@ -31,7 +31,7 @@ public final class Election {
     private static final String SUMMARIZER = "summarizer";
 
     /** Runs when the service starts or stops writing the summaries, which can change the elected client. */
-    Runnable resumed = () -> {};
+    public Runnable resumed = () -> {};
 
     private final ContainerRuntime container;
     private int operations;

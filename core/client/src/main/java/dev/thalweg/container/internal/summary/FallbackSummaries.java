@@ -1,5 +1,6 @@
 package dev.thalweg.container.internal.summary;
 
+import dev.thalweg.container.AutomaticSummaries;
 import dev.thalweg.container.SummaryPolicy;
 
 /** A policy that applies only while the service writes no summaries itself. */

@@ -1,8 +1,5 @@
-package dev.thalweg.container.internal.summary;
+package dev.thalweg.container;
 
-import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.SummaryPolicy;
-import dev.thalweg.container.SummaryReport;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
