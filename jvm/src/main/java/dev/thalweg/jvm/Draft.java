@@ -30,9 +30,10 @@ public interface Draft<T> extends SharedDocument<T> {
      * those that others have made. If a rule has rejected it, it can be corrected and merged again.
      *
      * @return the sequence number of the batch, or that of the draft if it has no edits. Fails with a
-     *         {@link ServiceException}: with the code 403 because of a rule, a lock or the token, with 410 if the service no
-     *         longer has the history since the draft's point, and with 413 if the batch is too large. After the code 0, for
-     *         example if the draft was closed meanwhile, the edits may have been stored
+     *         {@link ServiceException}: with the code 403 because of a rule, a lock or the token, with 409 if it would destroy
+     *         what another user has edited meanwhile, with 410 if the service no longer has the history since the draft's
+     *         point, and with 413 if the batch is too large. After the code 0, for example if
+     *         the draft was closed meanwhile, the edits may have been stored
      */
     CompletableFuture<Integer> merge();
 
@@ -40,7 +41,7 @@ public interface Draft<T> extends SharedDocument<T> {
      * Like {@link #merge}, but only if the document has no edit after the point at which the draft was opened. The service
      * decides that when it stores the batch.
      *
-     * @return also fails with the code 409 if there is such an edit, and with 501 if the service cannot decide that. The
+     * @return also fails with the code 409 for any such edit, and with 501 if the service cannot decide that. The
      *         draft can still be merged with {@link #merge} then
      */
     CompletableFuture<Integer> mergeIfUnchanged();

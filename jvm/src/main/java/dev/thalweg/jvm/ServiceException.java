@@ -2,7 +2,7 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.platform.Failure;
 
-/** A {@link Failure} as an exception. */
+/** A {@link Failure} as an exception. Its code, such as 409, is {@code failure().code()}. */
 public final class ServiceException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -66,6 +66,10 @@ import org.jspecify.annotations.Nullable;
  * SharedDocument<Container> document = client.open("poll", DocumentType.of(schema)).join();
  * int writers = document.read(container -> container.quorum().members().size());
  * }</pre>
+ *
+ * <p id="urls">The URL of a document names its service and tenant: {@code thalweg://host/tenant/document}. The schemes
+ * {@code thalweg} and {@code levee} stand for HTTPS, and for HTTP if the host is the local machine; {@code http} and
+ * {@code https} are used as they are. A path before the tenant is part of the service's address.
  */
 public final class ThalwegClient implements AutoCloseable {
     static {
@@ -176,7 +180,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a document that has one map, named {@code root}, or creates it.
      *
-     * @param id of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
+     * @param id of the document, or its <a href="#urls">URL</a>
      * @return fails with a {@link ServiceException} if the document cannot be read, or has no such map
      */
     public CompletableFuture<SharedDocument<SharedMap>> open(String id) {
@@ -186,8 +190,8 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a document, or creates it. Read-only clients do not create documents.
      *
-     * @param id of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
-     * @return fails with a {@link ServiceException} if the document cannot be read, or lacks a part of the type
+     * @param id of the document, or its <a href="#urls">URL</a>
+     * @return fails with a {@link ServiceException} if the document cannot be read, or has no part of the type
      */
     public <T> CompletableFuture<SharedDocument<T>> open(String id, DocumentType<T> type) {
         return open(id, type, created -> {
@@ -197,9 +201,9 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a document, or creates it with initial values.
      *
-     * @param id    of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
+     * @param id    of the document, or its <a href="#urls">URL</a>
      * @param first sets the values of a document that does not exist. If several clients create it concurrently, one of them wins
-     * @return fails with a {@link ServiceException} if the document cannot be read, or lacks a part of the type
+     * @return fails with a {@link ServiceException} if the document cannot be read, or has no part of the type
      */
     public <T> CompletableFuture<SharedDocument<T>> open(String id, DocumentType<T> type, Consumer<? super T> first) {
         return documents.open(id, type, first, null);
@@ -225,8 +229,8 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a document that exists.
      *
-     * @param id of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
-     * @return fails with a {@link ServiceException} if there is no such document, or it cannot be read or lacks a part
+     * @param id of the document, or its <a href="#urls">URL</a>
+     * @return fails with a {@link ServiceException} if there is no such document, or it cannot be read or has no part
      *         of the type
      */
     public <T> CompletableFuture<SharedDocument<T>> openExisting(String id, DocumentType<T> type) {
@@ -248,7 +252,7 @@ public final class ThalwegClient implements AutoCloseable {
      * Reads a service document with all edits that the service has stored. This client does not connect to it, so other
      * clients do not see it, and the service stores nothing.
      *
-     * @param id     of the document, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
+     * @param id     of the document, or its <a href="#urls">URL</a>
      * @param reader runs on the client's thread, and must not block. It cannot edit the document, which is closed when
      *               it returns. Only if it returns a plain value is a large one kept and updated for the next call
      * @return the result of the reader, or its exception; fails like {@link #openExisting(String, DocumentType)}
@@ -643,7 +647,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a text that is kept in memory only. Edits that were not sent are lost when the program ends.
      *
-     * @param name of the text, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
+     * @param name of the text, or its <a href="#urls">URL</a>
      * @return completes when the text has been fetched
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name) {
@@ -653,7 +657,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a text that is stored in a folder, where it can be edited without a connection.
      *
-     * @param name   of the text, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
+     * @param name   of the text, or its <a href="#urls">URL</a>
      * @param folder for any number of texts; created if it does not exist. One client at a time can use it
      * @return fails with a {@link ServiceException} if the folder cannot be used, and with the code 412 if the stored
      *         text belongs to another service
@@ -665,7 +669,7 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Opens a text that is stored in a journal, for example in a database, where it can be edited without a connection.
      *
-     * @param name    of the text, or its URL, see {@link dev.thalweg.driver.internal.DocumentUrl}
+     * @param name    of the text, or its <a href="#urls">URL</a>
      * @param journal for any number of texts; used by this client only, and closed with it
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name, BlockingJournal journal) {
