@@ -132,6 +132,19 @@ final class Tracker {
      * @throws ProtocolException if an event acts on a position outside its author's text
      */
     void apply(int from, int to, int length, Splices out) throws ProtocolException {
+        play(from, to, length, true, out);
+    }
+
+    /**
+     * Applies events whose parents are the current version of the text. They need no transformation, and are not tracked.
+     *
+     * @param length the length of the text before the changes in {@code out}
+     */
+    void copy(int from, int to, int length, Splices out) throws ProtocolException {
+        play(from, to, length, false, out);
+    }
+
+    private void play(int from, int to, int length, boolean transforms, Splices out) throws ProtocolException {
         int run = log.find(from);
         int event = from;
         while (event < to) {
@@ -146,21 +159,27 @@ final class Tracker {
             }
             boolean inserts = log.kind(run) == OperationLog.INSERT;
             if (length >= 0) {
-                int there = length + spans.surplus(SpanTree.PREPARED);
-                requireInside(graph, event, position, inserts ? 0 : count, there);
+                int there = length + (transforms ? spans.surplus(SpanTree.PREPARED) : out.growth());
+                requireInside(event, position, inserts ? 0 : count, there);
             }
             if (inserts) {
-                insert(event, count, position, log.content(run) + event - start, out);
-            } else {
+                int content = log.content(run) + event - start;
+                if (transforms) {
+                    insert(event, count, position, content, out);
+                } else {
+                    out.insert(position, content, count);
+                }
+            } else if (transforms) {
                 delete(event, count, position, log.kind(run) == OperationLog.DELETE, out);
+            } else {
+                out.delete(position, count);
             }
             event = end;
             run++;
         }
     }
 
-    static void requireInside(EventGraph graph, int event, int position, int count, int length)
-            throws ProtocolException {
+    private void requireInside(int event, int position, int count, int length) throws ProtocolException {
         if (position > length - count) {
             EventId id = graph.id(event);
             throw new ProtocolException("event " + id.sequence() + " of " + id.agent() + " acts on " + position + " to "

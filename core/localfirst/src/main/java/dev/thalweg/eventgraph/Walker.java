@@ -30,7 +30,6 @@ final class Walker {
     private static final Splices SILENT = new Splices(true);
 
     private final EventGraph graph;
-    private final OperationLog log;
     private final Tracker tracker;
     private Plan plan;
 
@@ -51,7 +50,6 @@ final class Walker {
      */
     Walker(EventGraph graph, OperationLog log, int leafCapacity, int fan) {
         this.graph = graph;
-        this.log = log;
         tracker = new Tracker(graph, log, leafCapacity, fan);
         plan = new Plan(graph);
     }
@@ -75,7 +73,7 @@ final class Walker {
             if (!follows) {
                 break;
             }
-            copy(event, graph.end(run), length, out);
+            tracker.copy(event, graph.end(run), length, out);
             event = graph.end(run);
             current[0] = event - 1;
             version = current;
@@ -162,7 +160,7 @@ final class Walker {
             tracking &= !critical;
             if (critical && plan.isOnlyChild(node)) {
                 if (writing) {
-                    copy(start, end, length, out);
+                    tracker.copy(start, end, length, out);
                 }
             } else {
                 if (!tracking) {
@@ -194,32 +192,6 @@ final class Walker {
     /* All events of the tracker, and only these, are after the base. */
     private int firstTracked() {
         return base.length == 0 ? 0 : base[base.length - 1] + 1;
-    }
-
-    /* Applies events to the current text without transformation. */
-    private void copy(int from, int to, int length, Splices out) throws ProtocolException {
-        int run = log.find(from);
-        int event = from;
-        while (event < to) {
-            int start = log.lv(run);
-            int end = Math.min(to, start + log.length(run));
-            int position = log.position(run, event - start, end - start);
-            int count = end - event;
-            if (log.kind(run) == OperationLog.MARK) {
-                event = end;
-                run++;
-                continue;
-            }
-            boolean inserts = log.kind(run) == OperationLog.INSERT;
-            Tracker.requireInside(graph, event, position, inserts ? 0 : count, length + out.growth());
-            if (inserts) {
-                out.insert(position, log.content(run) + event - start, count);
-            } else {
-                out.delete(position, count);
-            }
-            event = end;
-            run++;
-        }
     }
 
     /** Checks internal consistency. For tests. */
