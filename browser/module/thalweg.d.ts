@@ -812,7 +812,10 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     onDeferredEdit(listener: (deferred: DeferredEdit | undefined) => void): () => void;
     /** Whether there are unacknowledged local edits. */
     readonly dirty: boolean;
-    /** The local edits that the service has not acknowledged, for example after the document was closed by an error. */
+    /**
+     * The local edits that the service has not acknowledged, for example after the document was closed by an error. Their
+     * `reason` is always `not acknowledged`. Without a store, the edits that the client has given up precede them.
+     */
     readonly unsentEdits: readonly UnsentEdit[];
     /**
      * Continues in a new container if this one cannot continue. Without this call, it is closed then with the status 410. In

@@ -40,7 +40,7 @@ sockets.forEach((socket) => socket.destroy());
 
 closed.connect();
 await assert.rejects(closed.synced(), { status: 410 });
-assert.equal(closed.unsentEdits.length, 1);
+assert.deepEqual(closed.unsentEdits.map(({ reason }) => reason), ["not acknowledged"]);
 // There is no store, and the listener comes late.
 assert.equal((await new Promise((done) => closed.onUnsentEdit(done))).operation.key, "tuesday");
 console.log("closed");

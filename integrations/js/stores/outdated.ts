@@ -5,7 +5,7 @@ import { marksOf } from "./shown.js";
 import { addListener, all, type Unsubscribe } from "./store.js";
 import { workOf } from "./work.js";
 
-/* The reason of the other members of `unsentEdits`: Container.java. */
+/* `unsentEdits` promises this reason for its pending edits. */
 const PENDING = "not acknowledged";
 /* The elements translate it: reasons.ts. */
 const MISFIT = "An update of the application changed the form before this could be saved.";

@@ -191,7 +191,8 @@ public interface Container {
 
     /**
      * Returns the edits that the service has not acknowledged, for example after the container was closed by an error.
-     * It may have stored some of them. Without a store, the {@linkplain #onEditRefused refused} edits precede them.
+     * It may have stored some of them. Their reason is always {@code not acknowledged}. Without a store, the
+     * {@linkplain #onEditRefused refused} edits precede them.
      */
     List<UnsentEdit> unsentEdits();
 
