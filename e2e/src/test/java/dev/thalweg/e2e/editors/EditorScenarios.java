@@ -488,6 +488,9 @@ abstract class EditorScenarios {
         for (String decision : List.of("declineAll", "acceptAll")) {
             apply(use);
             ada.sees("colleague.suggestions.list().length > 0", true);
+            // Formats and words arrive in two batches, and the service rejects a decision between them.
+            ada.sees("JSON.stringify(colleague.suggestions.list()) === JSON.stringify(element.suggestions.list())",
+                    true);
             awaitHtml(before);
             ada.execute("colleague.suggestions." + decision + "()");
             ada.sees("element.suggestions.list().length", 0);
