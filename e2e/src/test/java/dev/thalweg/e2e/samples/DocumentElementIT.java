@@ -112,6 +112,11 @@ class DocumentElementIT {
         // The link creates the document, which a busy machine may have to try again.
         open("bob");
         Page page = articles.user(browser, "ada");
+        // A visible history requests tokens of its own, right after the start.
+        page.addInitScript("""
+                const sheet = new CSSStyleSheet();
+                sheet.replaceSync("thalweg-history { display: none !important }");
+                document.adoptedStyleSheets.push(sheet);""");
         List<Route> modules = new ArrayList<>();
         page.route("**/webjars/thalweg/*/**", modules::add);
         page.navigate(articles.address() + "/plain/article?id=" + id,
