@@ -93,7 +93,6 @@ class RollingUpgradeIT {
             assertThat(row[1]).startsWith("t".repeat(round));
             assertThat(WORD.matcher(row[2]).results().map(MatchResult::group)).containsAll(words);
             assertThat(row[3].split(",")).containsAll(sources);
-            // A stopping node of be4556f3 can fail this in a cluster: see docs/known-faults.md.
             assertThat(pages.getFirst().evaluate(REFRESHED)).as("nothing is lost, but an edit was repeated")
                     .isEqualTo("[]");
             assertThat(row[1]).isEqualTo("t".repeat(round));

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The shop as three processes, with kills, a cut and a restored folder. */
 @Tag("interop")
-@Tag("unreleased")
 class ShopSampleIT {
     private static final List<String> NAMES = List.of("river", "mill", "weir");
     private static final Path DATA = Path.of(System.getProperty("thalweg.root"), "samples/target/data/shop");
