@@ -22,11 +22,13 @@ final class ProductionService implements AutoCloseable {
     private static final long LIMIT_SECONDS = 120;
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Path folder;
     private final Process process;
     private final String address;
 
     /** @param folder the working directory */
     ProductionService(Path folder, String... arguments) throws IOException {
+        this.folder = folder;
         ProcessBuilder command = command(folder, arguments);
         command.environment().put("THALWEG_CONFIG", "thalweg.conf");
         process = command.start();
@@ -48,6 +50,20 @@ final class ProductionService implements AutoCloseable {
         }
     }
 
+    /** Expects that the service does not start with some arguments, and returns its log. */
+    static String refusal(Path folder, String... arguments) throws IOException, InterruptedException {
+        ProcessBuilder command = command(folder, arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        command.environment().put("THALWEG_CONFIG", "thalweg.conf");
+        Process process = command.start();
+        try {
+            assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).as("it has ended").isTrue();
+            assertThat(process.exitValue()).isNotZero();
+            return Files.readString(folder.resolve("service.log"));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
     private static ProcessBuilder command(Path folder, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -56,6 +72,10 @@ final class ProductionService implements AutoCloseable {
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).directory(folder.toFile())
                 .redirectError(folder.resolve("service.log").toFile());
+    }
+
+    Path folder() {
+        return folder;
     }
 
     String address() {

@@ -100,6 +100,7 @@ class StoredDataTest {
             case "restart" -> StoredRestart.read(file, entry, directory);
             case "bucket" -> StoredBucket.read(release, entry, directory, server);
             case "threads" -> StoredThreads.read(Release.copy(file, directory), entry);
+            case "entity kind", "single entity", "store" -> StoredNodes.read(Release.copy(file, directory), entry);
             default -> {
                 try (StoredJournal journal = StoredJournal.open(file, directory, server)) {
                     yield journal.read(entry);

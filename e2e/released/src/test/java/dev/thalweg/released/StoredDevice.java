@@ -65,6 +65,13 @@ final class StoredDevice {
         return online ? stored.with("sent", documents(null, device, address, true)) : stored;
     }
 
+    /** Returns what two users of one store in Node.js have, and then the service. */
+    static JsonValue owners(Path store, String address) throws Exception {
+        Assumptions.assumeTrue(Files.exists(MODULES.resolve("thalweg-full.js")), "the modules were not compiled");
+        return JsonValue.parse(
+                Node.run("e2e/released/owners.mjs", MODULES.toString(), store.toString(), address).getLast());
+    }
+
     private static JsonObject documents(@Nullable Path store, String device, String address, boolean online)
             throws Exception {
         // Without a token, nothing is sent to the address that the store has recorded.

@@ -136,7 +136,12 @@ class StoredProductionTest {
                         entry.string("tenant") + "/" + entry.string("id"));
             }
         }
-        ProductionService service = new ProductionService(folder, sqlite ? "--data" : "--database", place);
+        String option = sqlite ? "--data" : "--database";
+        if (stored.has("issuer")) {
+            assertThat(ProductionService.refusal(folder, option, place, "--login", "github=client@" + receiver))
+                    .contains("had the issuer " + stored.string("issuer"));
+        }
+        ProductionService service = new ProductionService(folder, option, place);
         started.add(service);
         return service;
     }
@@ -191,6 +196,11 @@ class StoredProductionTest {
             case "handover" -> StoredHandover.read(service.address(), entry);
             case "removed string" -> StoredLease.editRemoved(service.address(), entry);
             case "migration" -> StoredLease.migrate(service.address(), entry);
+            case "yard" -> StoredYard.read(service.address(), entry);
+            case "yard on a device" -> StoredYard.send(store(release, entry), service.address(), entry);
+            case "review events" -> StoredYard.comments(service.address(), entry);
+            case "owners" -> StoredDevice.owners(store(release, entry), service.address());
+            case "audit" -> StoredAudit.closeConnection(service, entry);
             default -> ServiceDocuments.read(service.address(), entry);
         };
         assertThat(CanonicalJson.of(read)).as(entry.string("about")).isEqualTo(CanonicalJson.of(expected));

@@ -278,6 +278,22 @@ class ReleasedDataIT {
         }
     }
 
+    @Test
+    void theDemoSendsThePendingEditOfItsVisitor(@TempDir Path directory) throws Exception {
+        Path release = DATA.resolveSibling("e9a8f026d");
+        String tab = Files.readString(release.resolve("browser/demo-tab.json"));
+        String id = ((JsonObject) JsonValue.parse(tab)).name(0).substring("thalweg-demo-visitor/".length());
+        try (ServiceProcess server = ServiceProcess.start(copy(release.resolve("demo"), directory))) {
+            Page page = visit(server.address("/health"), release.resolve("browser/demo.json"));
+            page.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))", tab);
+            page.navigate(server.address("/?latency=0&target=js#doc=" + id));
+
+            // The service has 42.
+            browser.demo(page, "[data-rig]").converges(Map.of("low-ford", "43"));
+            page.navigate("about:blank");
+        }
+    }
+
     private static Path copy(Path from, Path directory) throws IOException {
         Path folder = directory.resolve("service");
         try (Stream<Path> files = Files.walk(from)) {
