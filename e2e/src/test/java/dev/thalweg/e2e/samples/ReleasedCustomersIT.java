@@ -13,8 +13,14 @@ import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.RequestOptions;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.jvm.internal.LoginId;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
@@ -22,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -247,6 +254,78 @@ class ReleasedCustomersIT {
             assertThat(ada.request().get(address + "customers/1").text()).contains("value=\"YK\"", "monthly by cheque");
             ada.navigate("about:blank");
         }
+    }
+
+    @Test
+    void continuesTheWorkOfATabAndOfAStoreAndRemembersALogout(@TempDir Path folder) throws Exception {
+        Path stored = ReleasedSample.DATA.resolve("e9a8f026d/browser");
+        try (ChildProcess sample = start("e9a8f026d", folder)) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address);
+            // Bob had also suggested further words, undone both steps, and redone the first.
+            assertThat(ada.locator(".thalweg-insertion")).hasText(" by cheque");
+            assertThat(control(ada, "City")).hasValue("Selby");
+
+            continueTab(ada, address, stored);
+            continueStore(ada, address, stored);
+            refuseLoggedOut(ada, address, stored, folder);
+        }
+    }
+
+    private static void continueTab(Page ada, String address, Path stored) throws IOException {
+        ada.navigate(address);
+        for (String file : List.of("tab.json", "comment.json")) {
+            ada.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))",
+                    Files.readString(stored.resolve(file)));
+        }
+        ada.navigate(address + "customers/1");
+        assertThat(control(ada, "City")).hasValue("Goole");
+        assertThat(control(ada, "City")).hasAccessibleDescription(Pattern.compile("changed to “Selby”"));
+        assertThat(control(ada, "Phone")).hasValue("");
+        assertThat(control(ada, "Phone")).hasAccessibleDescription(Pattern.compile("changed to “0113 496 0999”"));
+        button(ada, "Save my value").first().click();
+        button(ada, "Discard my value").click();
+        awaitSaved(ada);
+        assertThat(ada.request().get(address + "customers/1").text()).contains("value=\"Goole\"",
+                "value=\"0113 496 0999\"", "value=\"2500.00\"", "Kept in the tab");
+
+        ada.navigate(address + "customers/3");
+        assertThat(ada.locator("#status")).containsText("Do they still deliver?");
+        ada.onDialog(Dialog::accept);
+        ada.navigate("about:blank");
+    }
+
+    private void continueStore(Page loggedIn, String address, Path stored) throws IOException {
+        String state = Files.readString(stored.resolve("store.json")).replace("\"http://localhost\"",
+                "\"" + address.substring(0, address.length() - 1) + "\"");
+        Page ada = browser.blank(new Browser.NewContextOptions().setStorageState(state));
+        ada.context().addCookies(loggedIn.context().cookies());
+        ada.addInitScript("""
+                new MutationObserver(() => document.querySelector("thalweg-document:not([store])")?.setAttribute("store", "device"))
+                    .observe(document, { childList: true, subtree: true });""");
+        ada.navigate(address + "customers/2");
+        assertThat(control(ada, "Credit limit")).hasValue("plenty");
+        assertThat(threadsOf(ada).input()).hasValue("Is the name right?");
+
+        // The service had the words " and oars", and only the store their undo.
+        loggedIn.navigate(address + "customers/2");
+        assertThat(control(loggedIn, "City")).hasValue("Bath");
+        assertThat(loggedIn.locator(".thalweg-insertion")).hasText("Builds boats");
+        List.of(ada, loggedIn).forEach(page -> page.navigate("about:blank"));
+    }
+
+    /* The file has the claims of a token whose user has logged out. That token itself has expired. */
+    private static void refuseLoggedOut(Page page, String address, Path stored, Path folder) throws Exception {
+        JsonObject claims = (JsonObject) JsonValue.parse(Files.readString(stored.resolve("logged-out.json")));
+        TokenIssuer issuer = new TokenIssuer("customers",
+                Files.readString(folder.resolve("data/documents/tenant.key")));
+        List<Integer> statuses = new ArrayList<>();
+        for (String login : List.of(claims.object("thalweg").string("session"), "another")) {
+            String token = issuer.sign("customer-1", claims.object("user"), Scopes.ALL, new LoginId(login));
+            statuses.add(page.request().get(address + "thalweg/documents/customers/customer-1",
+                    RequestOptions.create().setHeader("Authorization", "Bearer " + token)).status());
+        }
+        assertThat(statuses).containsExactly(403, 200);
     }
 
     /* As htmx does with the copy of a page that it has kept in the storage of the tab. */
