@@ -40,11 +40,11 @@ class CiRunTest {
         for (String script : List.of(".ci/run", ".ci/programs", "tools/scripts/test-report")) {
             write(script, Files.readString(ROOT.resolve(script)));
         }
-        for (String command : List.of("dev", "bin/mvn", "tools/scripts/test-demo", "tools/scripts/test-class-paths",
+        for (String command : List.of("dev", "bin/mvn", "tools/scripts/test-demo",
                 "tools/scripts/test-installation", "tools/scripts/test-released")) {
             write(command, STAND_IN);
         }
-        for (String program : List.of("tools/scripts/find-java", "bin/apt-get", "bin/kotlinc", "bin/weed", "bin/npm")) {
+        for (String program : List.of("bin/apt-get", "bin/kotlinc", "bin/weed")) {
             write(program, "#!/bin/sh\n");
         }
     }
@@ -85,22 +85,23 @@ class CiRunTest {
     @Test
     void aFailedTestBelongsToItsOwnStep() throws Exception {
         write("faults", "[[ $0 != */mvn ]] || report service surefire a.StoreTest failure");
-        assertThat(run("", 1)).contains("verify-21 FAILED", "gate-tests passed");
+        assertThat(run("", 1)).contains("verify FAILED", "gate-tests passed");
     }
 
     @Test
-    void theGateUsesJdk21AndNamesWhatItLeavesOut() throws Exception {
-        write("faults", "[ \"$*\" = 'lint js' ] || [ \"$JAVA_HOME\" = jdk-21 ]");
+    void theGateNamesWhatItLeavesOut() throws Exception {
+        write("faults", "");
         assertThat(run("", 0)).contains("full\": editors clients applications service libraries");
-        assertThat(calls()).containsExactly("dev lint java", "test-demo --first-page", "mvn -B -ntp verify" + OPTIONS,
-                INTEROP, "dev lint js");
+        // The lint of Java runs beside the first two.
+        assertThat(calls()).hasSize(5).containsSubsequence("dev lint java", INTEROP)
+                .containsSubsequence("test-demo --first-page", "mvn -B -ntp verify" + OPTIONS, INTEROP, "dev lint js");
     }
 
     @Test
     void theLastPartHasAllClassesOfNoOtherPart() throws Exception {
         write("faults", "");
         assertThat(run("full", 0)).doesNotContain("Left out");
-        assertThat(calls()).contains("test-demo ", "test-class-paths ", "test-installation ", "test-released ");
+        assertThat(calls()).contains("test-demo ", "test-installation ", "test-released ");
         for (String option : List.of("-Dtest=", "-Dit.test=")) {
             List<List<String>> parts = calls().stream().filter(call -> call.contains(option))
                     .map(call -> List.of(call.split(option)[1].split(" ")[0].split(","))).toList();
@@ -139,7 +140,7 @@ class CiRunTest {
     private String run(String arguments, int status) throws IOException, InterruptedException {
         Files.deleteIfExists(clone.resolve("calls"));
         Process run = new ProcessBuilder("bash", "-c",
-                "PATH=$PWD/bin:$PATH JAVA_21_HOME=jdk-21 LARGE_CORPORA= .ci/run " + arguments)
+                "PATH=$PWD/bin:$PATH LARGE_CORPORA= .ci/run " + arguments)
                 .directory(clone.toFile()).redirectErrorStream(true).start();
         String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(run.waitFor()).as(output).isEqualTo(status);
