@@ -67,7 +67,7 @@ async function loadTabs() {
       loaded = await load();
       if (!loaded?.show) {
         line.textContent = loaded
-          ? "This page was built without this tab, which needs npm. Install Node.js 20 or newer, and start ./demo again."
+          ? "This page was built without this tab, which needs npm. Install Node.js 26 or newer, and start ./demo again."
           : "This tab could not be loaded. Select it again to retry.";
         return undefined;
       }
