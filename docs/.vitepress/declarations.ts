@@ -5,7 +5,8 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path/posix";
 import { fileURLToPath } from "node:url";
-import type * as TypeScript from "../../integrations/js/node_modules/typescript/lib/typescript.js";
+import type * as Compiler from "../../integrations/js/node_modules/typescript/dist/api/sync/api.js";
+import type * as Syntax from "../../integrations/js/node_modules/typescript/dist/ast/index.js";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** Where `exports` expects the built package. */
@@ -36,16 +37,19 @@ function entryPoints(): EntryPoint[] {
 
 function allSections(): string {
   execFileSync(join(ROOT, "integrations/js/build"), [COMPILED], { stdio: "inherit" });
-  const ts: typeof TypeScript = createRequire(join(ROOT, "integrations/js/package.json"))("typescript");
+  const load = createRequire(join(ROOT, "integrations/js/package.json"));
+  const { API, ModuleKind, SymbolFlags }: typeof Compiler = load("typescript/sync");
+  const ts: typeof Syntax = load("typescript/ast");
+  using compiler = new API();
   const entries = entryPoints();
   // The compiler finds no other packages from this folder. Their types appear by name only.
-  const program = ts.createProgram(entries.map(({ file }) => file), {
-    module: ts.ModuleKind.Preserve, noLib: true, types: [], rootDirs: [COMPILED, CLIENTS],
+  const program = compiler.createProgram(entries.map(({ file }) => file), {
+    module: ModuleKind.Preserve, noLib: true, types: [], rootDirs: [COMPILED, CLIENTS],
   });
-  const checker = program.getTypeChecker();
-  const original = (symbol: TypeScript.Symbol) => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
-  const fileOf = (symbol: TypeScript.Symbol) => symbol.declarations?.[0]?.getSourceFile().fileName ?? "";
-  const isOfClient = (symbol: TypeScript.Symbol) => fileOf(symbol).startsWith(join(CLIENTS, "thalweg"));
+  const checker = program.getProject().checker;
+  const original = (symbol: Compiler.Symbol) => (symbol.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
+  const fileOf = (symbol: Compiler.Symbol) => symbol.declarations[0]?.resolve()?.getSourceFile().fileName ?? "";
+  const isOfClient = (symbol: Compiler.Symbol) => fileOf(symbol).startsWith(join(CLIENTS, "thalweg"));
 
   const modules = entries.map((entry) => {
     const source = program.getSourceFile(entry.file);
@@ -57,7 +61,7 @@ function allSections(): string {
   });
 
   /** Returns the entry point that shows a symbol: of those that export it, the nearest one to its declaration. */
-  function homeOf(symbol: TypeScript.Symbol) {
+  function homeOf(symbol: Compiler.Symbol) {
     const exporting = modules.filter(({ exported }) => exported.has(symbol));
     return exporting.find(({ file }) => file === fileOf(symbol))
       ?? exporting.find(({ file }) => dirname(file) === dirname(fileOf(symbol)))
@@ -67,10 +71,10 @@ function allSections(): string {
   return modules.map((module) => {
     const notes: string[] = [];
     const borrowed = new Map<string, string[]>();
-    const statements = new Map<TypeScript.Node, string>();
+    const statements = new Map<Syntax.Node, string>();
 
-    function add(symbol: TypeScript.Symbol): void {
-      for (const declaration of symbol.declarations ?? []) {
+    function add(symbol: Compiler.Symbol): void {
+      for (const declaration of symbol.declarations.flatMap((handle) => handle.resolve() ?? [])) {
         const node = ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration;
         if (node.parent && ts.isSourceFile(node.parent) && !statements.has(node)) {
           statements.set(node, textOf(node, module.exported.has(symbol)));
@@ -79,7 +83,7 @@ function allSections(): string {
     }
 
     /** Adds the types that a declaration names, unless they are exported and therefore shown anyway. */
-    function addTypes(node: TypeScript.Node): void {
+    function addTypes(node: Syntax.Node): void {
       const found = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
       const symbol = found && original(found);
       if (symbol && !isOfClient(symbol) && !homeOf(symbol) && !fileOf(symbol).includes("/node_modules/")) {
@@ -110,7 +114,7 @@ function allSections(): string {
 }
 
 /** Returns a statement with its comment, and without its private members. */
-function textOf(node: TypeScript.Node, exported: boolean): string {
+function textOf(node: Syntax.Node, exported: boolean): string {
   const comment = node.getFullText().slice(0, node.getLeadingTriviaWidth()).trimStart();
   const code = node.getText()
     .replace(/^(export )?(declare (?!global|module))?/, exported ? "export " : "")

@@ -8,7 +8,9 @@ import { join, resolve } from "node:path";
 import { test } from "node:test";
 
 const ROOT = resolve(import.meta.dirname, "../..");
-const ts = createRequire(join(ROOT, "integrations/js/"))("typescript");
+const load = createRequire(join(ROOT, "integrations/js/"));
+const { API, ModuleKind, SymbolFlags } = load("typescript/sync");
+const ts = load("typescript/ast");
 const MANUAL = ["README.md", ":(glob)docs/**/*.md", ":!docs/specifications", ":!docs/decisions", ":!docs/architecture.md"];
 const SAMPLES = ["md", "html", "js", "jsx", "mjs", "ts", "tsx", "vue"].map((extension) => `:(glob)samples/**/*.${extension}`);
 const CODE = /^ *```[^]*?^ *```|`[^`\n]+`|^ {4}.*/gm;
@@ -27,9 +29,10 @@ function documentedNames() {
 
 test("the package exports nothing that the manual does not need", (t) => {
     const entries = Object.entries(JSON.parse(read("package.json")).exports).filter(([, { types }]) => types);
-    const program = ts.createProgram(entries.map(([, { types }]) => join(ROOT, types)), { module: ts.ModuleKind.Preserve, noLib: true, types: [] });
-    const checker = program.getTypeChecker();
-    const original = (symbol) => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
+    using compiler = new API();
+    const program = compiler.createProgram(entries.map(([, { types }]) => join(ROOT, types)), { module: ModuleKind.Preserve, noLib: true, types: [] });
+    const checker = program.getProject().checker;
+    const original = (symbol) => (symbol.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
     const files = entries.map(([path, { types }]) => [join("thalweg", path), program.getSourceFile(join(ROOT, types))]);
     const exported = files.flatMap(([entry, file]) =>
         checker.getExportsOfModule(checker.getSymbolAtLocation(file)).map((symbol) => ({ entry, name: symbol.name, symbol: original(symbol) })));
@@ -45,9 +48,9 @@ test("the package exports nothing that the manual does not need", (t) => {
     };
     // Augmentations declare the tags of elements and the commands of Tiptap.
     files.forEach(([, file]) => file.statements.filter(ts.isModuleDeclaration).forEach(follow));
-    reached.forEach(({ declarations = [] }) => declarations.filter((each) => !ts.isSourceFile(each)).forEach(follow));
+    reached.forEach(({ declarations }) => declarations.map((each) => each.resolve()).filter((each) => !ts.isSourceFile(each)).forEach(follow));
 
     t.diagnostic(`${new Set(exported.map(({ symbol }) => symbol)).size} exports, ${exported.length} with repetitions`);
-    const isNeeded = ({ name, symbol }) => names.has(name) || reached.has(symbol) && symbol.flags & ts.SymbolFlags.Type;
+    const isNeeded = ({ name, symbol }) => names.has(name) || reached.has(symbol) && symbol.flags & SymbolFlags.Type;
     assert.deepEqual(exported.filter((each) => !isNeeded(each)).map(({ entry, name }) => `${entry}: ${name}`), []);
 });
