@@ -6,8 +6,8 @@ import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, brotliDecompressSync, gzip } from "node:zlib";
 import { build, type BuildOptions } from "esbuild";
-import { bundle, COMPILE_HINT, prepend } from "./modules.js";
-import { Sources } from "./sources.js";
+import { bundle, COMPILE_HINT, prepend } from "./modules.ts";
+import { Sources } from "./sources.ts";
 
 const CLIENTS = ["thalweg.js", "thalweg-app.js", "thalweg-full.js"];
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix, relative } from "node:path";
 import { build, type Plugin } from "esbuild";
-import { isProgram, type Sources } from "./sources.js";
+import { isProgram, type Sources } from "./sources.ts";
 
 const [BACKEND, COMMENTS, EDITOR, ELEMENTS, FORMS, INBOX, SUGGESTIONS] =
     ["backend", "comments", "editor", "elements", "forms", "inbox", "suggestions"].map((name) => `${name}/index.js`);

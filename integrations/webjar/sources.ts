@@ -8,13 +8,15 @@ const IMPORT = /^(?:(?:import|export) [^;"]* from|import) "([^"]+)"/gm;
 export const isProgram = (file: string) => !file.includes("/");
 
 export class Sources {
+    readonly folder: string;
     /** The file of each name that pages can import. Browsers do not need the servers for Cloudflare and Deno, and document.js defines the tag. */
     readonly subpaths: ReadonlyMap<string, string>;
     /** With their source maps and WebAssembly. */
     readonly programs: readonly string[];
     readonly #imports = new Map<string, string[]>();
 
-    constructor(readonly folder: string) {
+    constructor(folder: string) {
+        this.folder = folder;
         const subpaths = Object.entries<{ default: string }>(JSON.parse(this.read("package.json").toString()).exports);
         this.subpaths = new Map(subpaths.filter(([name]) => !/json|css|cloudflare|deno|document/.test(name))
             .map(([name, { default: file }]) => [`thalweg${name.slice(1)}`, posix.normalize(file)]));
