@@ -1,5 +1,7 @@
 package dev.thalweg.e2e.manual;
 
+import static dev.thalweg.e2e.support.Repository.ROOT;
+import static dev.thalweg.e2e.support.Repository.filesEndingWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,12 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** Rules for the text of sources and documentation that no compiler checks. */
 class TextRulesTest {
-    private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
-
-    /** Build output, installed packages, released data, and a VitePress site, which checks its own links. */
-    private static final Set<String> SKIPPED = Set.of("target", "node_modules", "dist", "e2e/released/data",
-            "e2e/handbook");
-
     private static final int MAX_LINES = 800;
 
     private static final Pattern FENCED_CODE = Pattern.compile("(?ms)^ *```.*?^ *``` *$");
@@ -45,8 +41,6 @@ class TextRulesTest {
     private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md\\b");
 
     private static final Pattern FIGURE = Pattern.compile("\\d+(?:[.,]\\d+)*");
-
-    private static final List<Path> FILES = files();
 
     @Test
     void relativeLinksInMarkdownResolve() throws IOException {
@@ -176,40 +170,5 @@ class TextRulesTest {
 
     private static String withoutFencedCode(Path page) throws IOException {
         return FENCED_CODE.matcher(Files.readString(page)).replaceAll("");
-    }
-
-    private static List<Path> filesEndingWith(String... endings) {
-        return FILES.stream().filter(file -> {
-            for (String ending : endings) {
-                if (file.toString().endsWith(ending)) {
-                    return true;
-                }
-            }
-            return false;
-        }).toList();
-    }
-
-    private static List<Path> files() {
-        List<Path> files = new ArrayList<>();
-        try {
-            Files.walkFileTree(ROOT, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-                    String name = folder.getFileName().toString();
-                    boolean skipped = !folder.equals(ROOT) && (name.startsWith(".") || SKIPPED.contains(name)
-                            || SKIPPED.contains(ROOT.relativize(folder).toString()));
-                    return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    files.add(file);
-                    return FileVisitResult.CONTINUE;
-                }
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return files;
     }
 }
