@@ -5,6 +5,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -12,8 +13,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import java.io.Reader;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -83,6 +88,30 @@ class CoreRulesTest {
                         access -> (BANNED_METHODS.contains(name(access)) || writesADouble(access))
                                 && !isExcepted(access)))
                 .check(CORE);
+    }
+
+    /* TeaVM itself reports only what a program reaches. */
+    @Test
+    void coreUsesNothingThatTeavmLacks() {
+        assertThat(TeavmLibrary.missingFor(CORE)).isEmpty();
+    }
+
+    @Test
+    void findsTheNewerMethodsThatTeavmLacks() {
+        assertThat(TeavmLibrary.missingFor(new ClassFileImporter().importClasses(NewerMethods.class))).containsOnlyKeys(
+                "java.io.Reader.of(java.lang.CharSequence)", "java.lang.CharSequence.getChars(int, int, [C, int)",
+                "java.lang.Math.powExact(int, int)", "java.lang.ScopedValue.newInstance()",
+                "java.lang.StringBuilder.repeat(java.lang.CharSequence, int)",
+                "java.util.stream.Gatherers.windowFixed(int)",
+                "java.util.stream.Stream.gather(java.util.stream.Gatherer)");
+    }
+
+    private static final class NewerMethods {
+        static List<Object> use(CharSequence text) {
+            text.getChars(0, 1, new char[1], 0);
+            return List.of(Reader.of(text), Math.powExact(2, Math.clamp(3, 0, 9)), ScopedValue.newInstance(),
+                    new StringBuilder().repeat(text, 2), Stream.of(text).gather(Gatherers.windowFixed(2)).toList());
+        }
     }
 
     @Test
