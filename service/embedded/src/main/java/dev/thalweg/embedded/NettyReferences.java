@@ -3,10 +3,6 @@ package dev.thalweg.embedded;
 import dev.thalweg.jvm.internal.SafeLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.FastThreadLocal;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandleProxies;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import jdk.jfr.FlightRecorder;
 
 /** Removes the references with which Netty keeps the classes of a stopped web application in memory. */
@@ -38,20 +34,17 @@ final class NettyReferences {
         }
         Thread current = Thread.currentThread();
         ClassLoader context = current.getContextClassLoader();
-        // The recorder's threads inherit the context class loader. Before Java 24, they also keep the classes on the
-        // stacks that have created them, so a virtual thread runs a task without code of this library.
+        // The recorder's threads inherit the context class loader and the thread-local variables of their creator.
         current.setContextClassLoader(system);
         try {
             if (FlightRecorder.isAvailable() && !FlightRecorder.isInitialized()) {
-                MethodHandle initialize = MethodHandles.publicLookup().findStatic(FlightRecorder.class,
-                        "getFlightRecorder", MethodType.methodType(FlightRecorder.class));
                 Thread.ofVirtual().inheritInheritableThreadLocals(false)
-                        .uncaughtExceptionHandler((thread, error) -> notInitialized(error))
-                        .start(MethodHandleProxies.asInterfaceInstance(Runnable.class, initialize)).join();
+                        .uncaughtExceptionHandler((_, error) -> notInitialized(error))
+                        .start(FlightRecorder::getFlightRecorder).join();
             }
         } catch (InterruptedException e) {
             current.interrupt();
-        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+        } catch (RuntimeException | LinkageError e) {
             notInitialized(e);
         } finally {
             current.setContextClassLoader(context);

@@ -5,7 +5,6 @@ import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -91,8 +90,6 @@ public final class StorageMeter {
     /* The reservations that were ever made, and those that have not been closed. */
     private long granted;
     private int open;
-    /* Reaches zero when none is open. Waiting in the monitor would pin a virtual thread before Java 24. */
-    private CountDownLatch closed = new CountDownLatch(0);
     private boolean attempted;
     private boolean scheduled;
     private long measuredAt;
@@ -133,22 +130,24 @@ public final class StorageMeter {
                 ended = granted - open;
             }
             measureUnlessPaused();
-            CountDownLatch others;
             synchronized (this) {
                 boolean certain = ended == granted || bytes.measured + size > maxBytes(0)
                         || newDocuments > 0 && documents.measured + newDocuments > maxDocuments();
                 if (certain || !mayWait || refusal(size, newDocuments, Amount::used) == null) {
                     return take(size, newDocuments);
                 }
-                others = closed;
+                mayWait = awaitReleases(end);
             }
-            mayWait = await(others, end - System.nanoTime());
         }
     }
 
-    private static boolean await(CountDownLatch latch, long time) {
+    /* Waits until no reservation is open, and returns whether time is left. */
+    private synchronized boolean awaitReleases(long end) {
         try {
-            return time > 0 && latch.await(time, TimeUnit.NANOSECONDS);
+            if (open > 0) {
+                TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+            }
+            return end - System.nanoTime() > 0;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -163,9 +162,7 @@ public final class StorageMeter {
         bytes.reserved += size;
         documents.reserved += newDocuments;
         granted++;
-        if (open++ == 0) {
-            closed = new CountDownLatch(1);
-        }
+        open++;
         return new Reservation(null, () -> release(size, newDocuments));
     }
 
@@ -173,7 +170,7 @@ public final class StorageMeter {
         bytes.reserved -= size;
         documents.reserved -= newDocuments;
         if (--open == 0) {
-            closed.countDown();
+            notifyAll();
         }
     }
 

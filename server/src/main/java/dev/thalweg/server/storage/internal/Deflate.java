@@ -23,8 +23,7 @@ final class Deflate {
 
     /** Compresses the first bytes of an array. */
     static byte[] compress(byte[] bytes, int length) {
-        Deflater deflater = new Deflater(LEVEL);
-        try {
+        try (Deflater deflater = new Deflater(LEVEL)) {
             deflater.setInput(bytes, 0, length);
             deflater.finish();
             ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -33,8 +32,6 @@ final class Deflate {
                 out.write(buffer, 0, deflater.deflate(buffer));
             }
             return out.toByteArray();
-        } finally {
-            deflater.end();
         }
     }
 
@@ -50,9 +47,9 @@ final class Deflate {
 
     /** Does the same for a caller that keeps only some of them. It must read or skip all, or damage goes unnoticed. */
     static <T> T inflate(byte[] bytes, String what, Reading<T> reading) throws SQLException {
-        Inflater inflater = new Inflater();
-        inflater.setInput(bytes);
-        try (InputStream in = new InflaterInputStream(InputStream.nullInputStream(), inflater, 1)) {
+        try (Inflater inflater = new Inflater();
+                InputStream in = new InflaterInputStream(InputStream.nullInputStream(), inflater, 1)) {
+            inflater.setInput(bytes);
             T result = reading.from(in);
             if (!inflater.finished() || inflater.getRemaining() > 0) {
                 throw new IOException("the compressed data does not end with the bytes");
@@ -60,8 +57,6 @@ final class Deflate {
             return result;
         } catch (IOException e) {
             throw new SQLException(what + " is damaged: " + e.getMessage(), e);
-        } finally {
-            inflater.end();
         }
     }
 }

@@ -34,8 +34,7 @@ public final class Deflated {
         CRC32 crc = new CRC32();
         crc.update(bytes);
         checksum = (int) crc.getValue();
-        Deflater deflater = new Deflater(LEVEL, true);
-        try {
+        try (Deflater deflater = new Deflater(LEVEL, true)) {
             deflater.setInput(bytes);
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             byte[] buffer = new byte[16 * 1024];
@@ -44,8 +43,6 @@ public final class Deflated {
                 out.write(buffer, 0, count);
             }
             blocks = out.toByteArray();
-        } finally {
-            deflater.end();
         }
     }
 
@@ -86,16 +83,13 @@ public final class Deflated {
     /** Returns the original bytes, followed by others. */
     byte[] inflate(byte[] following) {
         byte[] all = new byte[length + following.length];
-        Inflater inflater = new Inflater(true);
-        try {
+        try (Inflater inflater = new Inflater(true)) {
             inflater.setInput(blocks);
             for (int done = 0; done < length;) {
                 done += inflater.inflate(all, done, length - done);
             }
         } catch (DataFormatException e) {
             throw new IllegalStateException(e);
-        } finally {
-            inflater.end();
         }
         System.arraycopy(following, 0, all, length, following.length);
         return all;

@@ -55,9 +55,8 @@ final class Bucket implements AutoCloseable {
     private final AttachmentStore store;
     private final AttachmentKeys keys;
     private final Semaphore calls = new Semaphore(MAX_CALLS, true);
-    /* Not virtual ones: a store that blocks in a monitor would stop all of those before Java 24. */
     private final ExecutorService threads = Executors
-            .newCachedThreadPool(Thread.ofPlatform().name("thalweg-bucket-", 1).daemon().factory());
+            .newThreadPerTaskExecutor(Thread.ofVirtual().name("thalweg-bucket-", 1).factory());
     /* By action, until that succeeds. A missing permission does not make the probe fail. */
     private final Map<String, Failure> failures = new ConcurrentHashMap<>();
     private CompletableFuture<?> probe = CompletableFuture.completedFuture(true);
