@@ -3,7 +3,6 @@ package dev.thalweg.e2e.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.e2e.support.Samples;
-import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 class TypistsIT {
     private static String run(String... options) throws Exception {
         Path place = Samples.install("tools/bench/peers/typists");
-        List<String> command = new ArrayList<>(List.of(NpmProject.node(place), place.resolve("main.ts").toString(),
+        List<String> command = new ArrayList<>(List.of("node", place.resolve("main.ts").toString(),
                 "--java", Path.of(System.getProperty("java.home"), "bin", "java").toString(), "--no-training",
                 "--documents", "1", "--warm-up", "0", "--seconds", "0.5"));
         command.addAll(List.of(options));

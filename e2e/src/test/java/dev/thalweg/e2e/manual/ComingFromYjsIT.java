@@ -14,7 +14,6 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.internal.MemoryStore;
-import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +44,7 @@ class ComingFromYjsIT {
     }
 
     private static String node(Path project, Object... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(NpmProject.node(project), "--preserve-symlinks"));
+        List<String> command = new ArrayList<>(List.of("node", "--preserve-symlinks"));
         List.of(arguments).forEach(argument -> command.add(argument.toString()));
         return ProcessCommand.of(command).folder(project).limit(LIMIT).run();
     }

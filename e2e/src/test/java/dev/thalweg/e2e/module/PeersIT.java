@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.testkit.browser.Browsers;
-import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -33,7 +32,7 @@ class PeersIT {
         Path place = Samples.install(PROJECT);
         Browsers.main(new String[0]);
 
-        String steps = ProcessCommand.of(isolate, NpmProject.node(place), place.resolve("peers.test.mjs").toString(),
+        String steps = ProcessCommand.of(isolate, "node", place.resolve("peers.test.mjs").toString(),
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()).limit(Duration.ofMinutes(10)).run();
 
         assertThat(steps).contains("a partition heals", "the hosts get other addresses",

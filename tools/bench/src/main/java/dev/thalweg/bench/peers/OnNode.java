@@ -4,7 +4,6 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
@@ -36,7 +35,7 @@ final class OnNode implements Library {
     }
 
     private ChildProcess start() throws IOException {
-        return ProcessCommand.of(NpmProject.node(place), "--expose-gc", "--max-old-space-size=6000",
+        return ProcessCommand.of("node", "--expose-gc", "--max-old-space-size=6000",
                 place.resolve("bench.mjs").toString(), name, PROGRAMS.toAbsolutePath().toString()).startPiped();
     }
 

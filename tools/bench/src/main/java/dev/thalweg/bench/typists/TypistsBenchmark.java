@@ -49,7 +49,7 @@ public final class TypistsBenchmark implements Callable<Integer> {
     static int run(String program, String benchmark, List<String> options, @Nullable Path page, String section)
             throws IOException, InterruptedException {
         Path place = NpmProject.install("tools/bench/peers/typists");
-        List<String> command = new ArrayList<>(List.of(NpmProject.node(place), place.resolve(program).toString(),
+        List<String> command = new ArrayList<>(List.of("node", place.resolve(program).toString(),
                 "--java", Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(options);
         Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();

@@ -29,7 +29,7 @@ public final class WebRtcBenchmark implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Path place = NpmProject.install("tools/bench/peers/webrtc");
-        List<String> command = new ArrayList<>(List.of(place.resolve("isolate").toString(), NpmProject.node(place),
+        List<String> command = new ArrayList<>(List.of(place.resolve("isolate").toString(), "node",
                 place.resolve("main.ts").toString(), "--java",
                 Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(options);

@@ -3,10 +3,8 @@ package dev.thalweg.testkit.peers;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /** A checked-in npm project whose packages are installed from its lock file by {@code tools/scripts/npm-install}. */
 public final class NpmProject {
@@ -23,7 +21,7 @@ public final class NpmProject {
      *
      * @param project its folder, relative to the repository's root
      * @return the folder
-     * @throws NotInstalledException when npm is missing or cannot fetch the packages
+     * @throws NotInstalledException when Node.js is missing or too old, or npm cannot fetch the packages
      */
     public static Path install(String project) throws IOException {
         Path folder = ROOT.resolve(project);
@@ -40,19 +38,5 @@ public final class NpmProject {
             }
         }
         return folder;
-    }
-
-    /**
-     * Returns the installed Node.js of an npm project, which runs WebAssembly GC and TypeScript, or that of the
-     * machine if there is none for its architecture.
-     */
-    public static String node(Path place) {
-        for (String architecture : List.of("x64", "arm64")) {
-            Path own = place.resolve("node_modules/node-linux-" + architecture + "/bin/node");
-            if (Files.isExecutable(own)) {
-                return own.toString();
-            }
-        }
-        return "node";
     }
 }
