@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import { resolve } from "node:path";
 
 const [module, declarations, project] = process.argv.slice(2);
-const ts = createRequire(pathToFileURL(`${resolve(project)}/`))("typescript");
+const ts = createRequire(pathToFileURL(`${resolve(project)}/`))("typescript/sync");
 
 /** Returns the names at run time, as "Class", "Class.method()", "Class.property" and "Class::static()". */
 async function exported() {
@@ -40,8 +40,9 @@ function outward(all, method) {
 
 /** Returns the names in the declarations. */
 function declared() {
-    const program = ts.createProgram([resolve(declarations)], { strict: true });
-    const checker = program.getTypeChecker();
+    using compiler = new ts.API();
+    const program = compiler.createProgram([resolve(declarations)], { strict: true });
+    const checker = program.getProject().checker;
     const file = program.getSourceFile(resolve(declarations));
     const names = new Set();
     for (const symbol of checker.getExportsOfModule(checker.getSymbolAtLocation(file))) {

@@ -1,13 +1,11 @@
 // Tables of two replicas that meet at a service, as one JSON text on the last line.
-// usage: node sessions.mjs MODULE URL PROJECT, where PROJECT has the package ws
-import { createRequire } from "node:module";
+// usage: node sessions.mjs MODULE URL
 import { pathToFileURL } from "node:url";
 import { resolve } from "node:path";
 
-const [module, url, project] = process.argv.slice(2);
+const [module, url] = process.argv.slice(2);
 const local = await import(pathToFileURL(resolve(module)));
-const { WebSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
-const options = (name) => ({ tokenProvider: new local.InsecureTokenProvider("12345", name), webSocket: WebSocket });
+const options = (name) => ({ tokenProvider: new local.InsecureTokenProvider("12345", name) });
 const heard = (session, event) => new Promise((done) => {
     const end = session.on(event, (told) => {
         end();

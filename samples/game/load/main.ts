@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { InsecureTokenProvider, openTables } from "thalweg/local";
 import WebSocket from "ws";
-import { type Rows, SIZE, TICK_MILLIS, type World } from "../room.js";
+import { type Rows, SIZE, TICK_MILLIS, type World } from "../room.ts";
 
 const ROOM_SIZE = 10;
 const [url = "", pid = "", ...numbers] = process.argv.slice(2);
@@ -17,6 +17,7 @@ const tokenProvider = new InsecureTokenProvider("12345", "Load");
 const empty = () => ({ moves: 0, worlds: 0, ignored: 0, delays: [] as number[] });
 let counts = empty();
 
+/** The socket is that of the package `ws`, which compresses what it sends, as browsers do. That of Node.js does not. */
 function play(room: string, id: string, phase: number): void {
     const socket = new WebSocket(`${url.replace("http", "ws")}/ws?peer_id=${id}&tenant=tinylicious&document=${room}`);
     const sentAt = new Map<string, number>();
@@ -67,7 +68,7 @@ function hostTime(): number {
 const names = Array.from({ length: rooms }, (_, room) => `load-${room}`);
 const ids = Array.from({ length: ROOM_SIZE }, (_, player) => `player-${player}`);
 for (const room of names) {
-    const { tables, session } = await openTables<Rows>(room, { url, tokenProvider, webSocket: WebSocket });
+    const { tables, session } = await openTables<Rows>(room, { url, tokenProvider });
     ids.forEach((id) => tables.table("players").upsert(id, { name: id, score: 0 }));
     await session.close();
 }

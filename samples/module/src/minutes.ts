@@ -2,7 +2,6 @@
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
 import { InsecureTokenProvider, openText } from "thalweg/local";
-import { WebSocket } from "ws";
 
 const { values: options, positionals } = parseArgs({
     allowPositionals: true,
@@ -16,7 +15,6 @@ const { values: options, positionals } = parseArgs({
 const { text, session } = await openText(positionals[0] ?? "minutes", {
     url: options.url,
     tokenProvider: new InsecureTokenProvider("12345", options.name),
-    webSocket: WebSocket,
     store: options.store,
 });
 const lines = (): string[] => text.text.trim().split("\n");

@@ -2,7 +2,6 @@
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
 import { InsecureTokenProvider, SharedCounterMap, ThalwegClient, type ThalwegError } from "thalweg";
-import { WebSocket } from "ws";
 
 const { values: options, positionals } = parseArgs({
     allowPositionals: true,
@@ -14,7 +13,6 @@ const { values: options, positionals } = parseArgs({
 const client = new ThalwegClient({
     url: options.url,
     tokenProvider: new InsecureTokenProvider("12345", options.name),
-    webSocket: WebSocket, // Required by Node.js before version 22, which has no WebSocket class.
 });
 
 async function run(): Promise<void> {

@@ -93,7 +93,6 @@ class ModuleSampleIT {
         }
     }
 
-    /* Terminals start one after another, because each compiles the sample, and would overwrite what the other runs. */
     private static ChildProcess online(List<String> arguments) throws IOException {
         ChildProcess terminal = Samples.run("module", arguments);
         terminal.awaitLine("now online");
@@ -106,11 +105,9 @@ class ModuleSampleIT {
 
     @Test
     void tablesSynchronizeThroughTheService() throws Exception {
-        Samples.install("samples/module");
         Path root = Path.of(System.getProperty("thalweg.root"));
         String printed = ProcessCommand.of("node", root.resolve("e2e/module/sessions.mjs").toString(),
-                root.resolve("web/target/module/thalweg-local.js").toString(), browser.server().address(""),
-                root.resolve("samples/module").toString()).run();
+                root.resolve("web/target/module/thalweg-local.js").toString(), browser.server().address("")).run();
         assertThat(JsonValue.parse(printed)).isEqualTo(JsonValue.parse("""
                 {"rows":[{"type":"insert_row","tbl":"todo","row_id":"a","values":[["title","boat"]]}],
                 "told":{"ada":{"at":3}},"gone":{},"states":["online","offline","connecting","online","closed"],
