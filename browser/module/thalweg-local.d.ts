@@ -217,7 +217,7 @@ export interface SessionOptions {
     /** Whether one person's tokens have different user ids. By default, a session with a store requests further tokens to find out. */
     readonly changingUserIds?: boolean | undefined;
     /**
-     * The WebSocket class, by default the global one. Node.js before version 22 has none: pass that of the package `ws`.
+     * The WebSocket class, by default the global one.
      * A socket without the property `binaryType` gets only text, and edits are then sent over HTTP.
      */
     readonly webSocket?: new (url: string) => object;

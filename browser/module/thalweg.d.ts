@@ -136,7 +136,7 @@ export interface ClientOptions {
     /** The tenant that owns the documents, by default `tinylicious`. */
     readonly tenant?: string;
     readonly tokenProvider: TokenProvider;
-    /** The WebSocket class, by default the global one. Node.js before version 22 has none: pass that of the package `ws`. */
+    /** The WebSocket class, by default the global one. */
     readonly webSocket?: new (url: string) => object;
     /** `write` (the default), `read` for a client that never edits, or `summarizer` for one that only writes summaries. */
     readonly mode?: "write" | "read" | "summarizer";

@@ -1,18 +1,16 @@
 // Uses thalweg/app on a document with structures that only thalweg/full has. Prints the name of each part that works.
-// usage: node app.mjs MODULE URL PROJECT FOLDER, where PROJECT has the package ws and FOLDER is empty
+// usage: node app.mjs MODULE URL FOLDER, where FOLDER is empty
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project, store] = process.argv.slice(2);
+const [module, url, store] = process.argv.slice(2);
 const app = await import(pathToFileURL(resolve(module)));
 const full = await import(pathToFileURL(resolve(module, "../thalweg-full.js")));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const client = (from, options) =>
-    new from.ThalwegClient({ url, tokenProvider: new from.InsecureTokenProvider("12345", "Ada"), webSocket, ...options });
+    new from.ThalwegClient({ url, tokenProvider: new from.InsecureTokenProvider("12345", "Ada"), ...options });
 
 async function settle(...containers) {
     await Promise.all(containers.map((container) => container.synced()));

@@ -1,14 +1,12 @@
 // Gets the changes of a text as HTML from a service.
-// usage: node changes-html.mjs MODULE URL PROJECT, where PROJECT has the package ws
+// usage: node changes-html.mjs MODULE URL
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project] = process.argv.slice(2);
+const [module, url] = process.argv.slice(2);
 const { InsecureTokenProvider, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
-const ada = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket });
+const ada = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada") });
 
 const letter = await ada.open(`letter-${Date.now()}`, { initialObjects: { "a&b": SharedString } }, { initialize: (parts) => parts["a&b"].insertText(0, "Dear") });
 const body = letter.initialObjects["a&b"];

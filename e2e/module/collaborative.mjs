@@ -1,17 +1,15 @@
 // Checks the interface CollaborativeText on both kinds of text, through a service. Prints each kind that works.
-// usage: node collaborative.mjs MODULE URL PROJECT FOLDER, where PROJECT has the package ws
+// usage: node collaborative.mjs MODULE URL FOLDER
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project, folder] = process.argv.slice(2);
+const [module, url, folder] = process.argv.slice(2);
 const full = await import(pathToFileURL(resolve(module)));
 const local = await import(pathToFileURL(resolve(module, "../thalweg-local.js")));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const id = `editors-${Date.now()}`;
-const options = (from, name) => ({ url, tokenProvider: new from.InsecureTokenProvider("12345", name), webSocket });
+const options = (from, name) => ({ url, tokenProvider: new from.InsecureTokenProvider("12345", name) });
 
 async function until(what, met) {
     const limit = Date.now() + 20_000;

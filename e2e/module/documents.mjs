@@ -1,20 +1,18 @@
 // Opens, edits and closes documents of a service. Prints the name of each part that works.
-// usage: node documents.mjs MODULE URL PROJECT, where PROJECT has the package ws
+// usage: node documents.mjs MODULE URL
 import assert from "node:assert/strict";
 import { getEventListeners } from "node:events";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project] = process.argv.slice(2);
+const [module, url] = process.argv.slice(2);
 const { InsecureTokenProvider, SharedCounter, SharedMap, ConsensusQueue, ThalwegClient } =
     await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const run = Date.now(); // Names are used once.
 const [id, river, copyId] = [`poll-${run}`, `river-gauges-${run}`, `copied-poll-${run}`];
 const tokens = (name) => new InsecureTokenProvider("12345", name);
-const client = (name) => new ThalwegClient({ url, tokenProvider: tokens(name), webSocket });
+const client = (name) => new ThalwegClient({ url, tokenProvider: tokens(name) });
 const schema = { initialObjects: { names: SharedMap, votes: SharedCounter, jobs: ConsensusQueue } };
 
 async function until(what, met) {
@@ -105,14 +103,14 @@ assert.deepEqual(getEventListeners(signal, "abort"), []);
 console.log("signal");
 
 const address = `thalweg://${new URL(url).host}/tinylicious/${river}`;
-const gauges = await new ThalwegClient({ tokenProvider: tokens("Ada"), webSocket }).open(address);
+const gauges = await new ThalwegClient({ tokenProvider: tokens("Ada") }).open(address);
 gauges.initialObjects.root.set("mill-race", 24);
 await gauges.close();
 const same = await client("Bob").open(river);
 assert.equal(same.initialObjects.root.get("mill-race"), 24);
 await assert.rejects(client("Bob").open(river, schema), { code: "service", status: 422 });
 await assert.rejects(client("Bob").open("ftp://example.org/a/b"), { code: "argument" });
-await assert.rejects(new ThalwegClient({ tokenProvider: tokens("Ada"), webSocket }).open(id), { code: "argument" });
+await assert.rejects(new ThalwegClient({ tokenProvider: tokens("Ada") }).open(id), { code: "argument" });
 console.log("url");
 
 const made = await client("Ada").create(schema, { initialize });

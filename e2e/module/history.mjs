@@ -1,18 +1,16 @@
 // Returns to a service with another history. Prints the cause of each replacement.
-// usage: node history.mjs MODULE URL PROJECT EMPTY_URL, where PROJECT has the package ws and EMPTY_URL is another service
+// usage: node history.mjs MODULE URL EMPTY_URL, where EMPTY_URL is another service
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { createRequire } from "node:module";
 import { connect, createServer } from "node:net";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project, emptyUrl] = process.argv.slice(2);
+const [module, url, emptyUrl] = process.argv.slice(2);
 const { InsecureTokenProvider, ThalwegClient } = await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const id = `roster-${Date.now()}`;
 const open = (at) =>
-    new ThalwegClient({ url: at, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket }).open(id);
+    new ThalwegClient({ url: at, tokenProvider: new InsecureTokenProvider("12345", "Ada") }).open(id);
 
 // An address that leads to one service first, and to the other one later.
 let target = new URL(url);

@@ -1,17 +1,15 @@
 // Edits a SharedMatrix with thalweg/full. Prints the name of each part that works.
-// usage: node matrices.mjs MODULE URL PROJECT, where PROJECT has the package ws
+// usage: node matrices.mjs MODULE URL
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project] = process.argv.slice(2);
+const [module, url] = process.argv.slice(2);
 const { InsecureTokenProvider, SharedMatrix, ThalwegClient } = await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const id = `timetable-${Date.now()}`;
 const schema = { initialObjects: { table: SharedMatrix } };
-const client = (name) => new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", name), webSocket });
+const client = (name) => new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", name) });
 const cells = (matrix) => Array.from({ length: matrix.rowCount },
     (_, row) => Array.from({ length: matrix.colCount }, (__, col) => matrix.getCell(row, col)));
 

@@ -1,21 +1,19 @@
 // Keeps service documents in a folder. Prints the name of each part that works.
-// usage: node offline.mjs MODULE URL PROJECT FOLDER [ID], where PROJECT has the package ws. With ID, it edits and is killed.
+// usage: node offline.mjs MODULE URL FOLDER [ID]. With ID, it edits and is killed.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project, folder, killed] = process.argv.slice(2);
+const [module, url, folder, killed] = process.argv.slice(2);
 const { clearStore, InsecureTokenProvider, SharedClaims, SharedCounter, SharedString, ThalwegClient } = await import(
     pathToFileURL(resolve(module))
 );
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const tokenProvider = new InsecureTokenProvider("12345", { id: "ada", name: "Ada" });
-const online = new ThalwegClient({ url, tokenProvider, webSocket });
+const online = new ThalwegClient({ url, tokenProvider });
 const noNetwork = { fetchToken: () => Promise.reject(new Error("no network")) };
-const offline = new ThalwegClient({ url, tokenProvider: noNetwork, webSocket });
+const offline = new ThalwegClient({ url, tokenProvider: noNetwork });
 const schema = { initialObjects: { votes: SharedCounter, notes: SharedString, seats: SharedClaims } };
 const store = join(folder, "desktop");
 
@@ -75,7 +73,6 @@ const drafts = { store: join(folder, "drafts") };
 await (await online.open(id, schema, drafts)).close();
 const refusing = (status, userId) => new ThalwegClient({
     url,
-    webSocket,
     tokenProvider: { fetchToken: () => Promise.reject(Object.assign(new Error("refused"), { status, retryable: false, userId })) },
 });
 async function draft(text) {
@@ -117,7 +114,7 @@ await clearStore(drafts.store);
 console.log("handed over");
 
 const local = await import(pathToFileURL(join(dirname(resolve(module)), "thalweg-local.js")));
-const { session } = await local.openText(id, { url, tokenProvider, webSocket, store });
+const { session } = await local.openText(id, { url, tokenProvider, store });
 const board = await online.open(id, schema, { store });
 await Promise.all([session.synced(), board.connected()]);
 await clearStore(store);

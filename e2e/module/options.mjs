@@ -1,18 +1,16 @@
 // Uses what both languages and both kinds of documents have in common. Prints the name of each part that works.
-// usage: node options.mjs MODULE URL PROJECT FOLDER, where MODULE is thalweg-full.js, PROJECT has the package ws and
+// usage: node options.mjs MODULE URL FOLDER, where MODULE is thalweg-full.js and
 // FOLDER is empty
 import assert from "node:assert/strict";
 import { existsSync, readdirSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project, folder] = process.argv.slice(2);
+const [module, url, folder] = process.argv.slice(2);
 const full = await import(pathToFileURL(resolve(module)));
 const { InsecureTokenProvider, requestPersistentStorage, SchemaFactory, SharedMap, SharedTree, ThalwegClient } = full;
 const local = await import(pathToFileURL(resolve(module, "../thalweg-local.js")));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
-const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket };
+const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Ada") };
 const schema = { initialObjects: { root: SharedMap } };
 const id = `options-${Date.now()}`;
 
@@ -77,6 +75,6 @@ await session.close();
 assert.deepEqual(events, ["disconnected", "connecting", "connected", "closed", 0]);
 assert.deepEqual([...everything], ["state"]);
 const tokenProvider = { fetchToken: () => Promise.reject({ canRetry: false }) };
-const refused = local.connect(new local.TextDocument("ada"), url, id, { tokenProvider, webSocket });
+const refused = local.connect(new local.TextDocument("ada"), url, id, { tokenProvider });
 assert.equal((await new Promise((done) => refused.on("closed", done))).status, 403);
 console.log("session");

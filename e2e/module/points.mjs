@@ -1,13 +1,11 @@
 // Uses the history of a document, at a service and in memory. Prints the name of each part that works.
-// usage: node points.mjs MODULE URL PROJECT, where PROJECT has the package ws
+// usage: node points.mjs MODULE URL
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project] = process.argv.slice(2);
+const [module, url] = process.argv.slice(2);
 const { InsecureTokenProvider, SharedCounter, SharedMap, ThalwegClient } = await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const id = `plan-${Date.now()}`;
 const schema = { initialObjects: { root: SharedMap } };
 
@@ -46,7 +44,7 @@ async function edit(client) {
     return named;
 }
 
-const ada = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket });
+const ada = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada") });
 const period = await edit(ada);
 const edits = await ada.changes(id, period.from, period.sequenceNumber);
 assert.ok(edits[1].time instanceof Date && edits[1].user.name === "Ada");

@@ -1,16 +1,14 @@
 // The pages of ReleaseGuideIT: for each row of the guide to releases, one of the first release and two of the second.
-// usage: node release-guide.mjs URL KEY PROJECT, in a folder with the package thalweg and the generated schemas
+// usage: node release-guide.mjs URL KEY, in a folder with the package thalweg and the generated schemas
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
 
-const [url, key, project] = process.argv.slice(2);
+const [url, key] = process.argv.slice(2);
 const load = (file) => import(pathToFileURL(resolve(file)));
 const { InsecureTokenProvider, SharedTree, ThalwegClient } = await load("node_modules/thalweg/thalweg-full.js");
 const { treeStore } = await load("node_modules/thalweg/stores/index.js");
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const input = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 const lost = [];
 
@@ -28,7 +26,7 @@ const rows = {
 
 async function open(id, release, mode) {
     const module = await load(`${release === 1 ? "first" : id}.js`);
-    const client = new ThalwegClient({ url, tenant: "acme", tokenProvider: new InsecureTokenProvider(key, "page"), webSocket, mode });
+    const client = new ThalwegClient({ url, tenant: "acme", tokenProvider: new InsecureTokenProvider(key, "page"), mode });
     const document = await client.open(id, module.schema);
     document.onRejectedEdit(({ reason }) => lost.push(`${id}: ${reason}`));
     document.onUnsentEdit(({ reason }) => lost.push(`${id}: ${reason}`));
@@ -39,7 +37,7 @@ async function open(id, release, mode) {
 
 const viewer = await open("add-part", 2, "read");
 assert.deepEqual([viewer.review.state, ...viewer.review.actions], ["open", "declared"]);
-const undeclared = await new ThalwegClient({ url, tenant: "acme", tokenProvider: new InsecureTokenProvider(key, "page"), webSocket, mode: "read" })
+const undeclared = await new ThalwegClient({ url, tenant: "acme", tokenProvider: new InsecureTokenProvider(key, "page"), mode: "read" })
     .open("add-part", { initialObjects: { incident: SharedTree, other: SharedTree } });
 assert.equal(treeStore(undeclared.initialObjects.other, viewer.module.configurations.incident).get(), undefined);
 

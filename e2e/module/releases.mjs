@@ -1,15 +1,13 @@
 // Releases of an application follow each other on one tree. Prints the name of each part that works.
-// usage: node releases.mjs MODULE URL PROJECT FOLDER, where PROJECT has the package ws and FOLDER is empty
+// usage: node releases.mjs MODULE URL FOLDER, where FOLDER is empty
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project, folder] = process.argv.slice(2);
+const [module, url, folder] = process.argv.slice(2);
 const { InsecureTokenProvider, SchemaFactory, SharedTree, ThalwegClient, Tree, TreeViewConfiguration } =
     await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const plain = (node) => JSON.parse(JSON.stringify(node));
 const opened = [];
 
@@ -24,7 +22,7 @@ function release(number) {
 const [first, second, third] = [1, 2, 3].map(release);
 
 async function open(id, { configuration }, { mode, store, upgradeOnWrite = true } = {}) {
-    const client = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket, mode });
+    const client = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), mode });
     const document = await client.open(`${id}-${process.pid}`, { initialObjects: { tree: SharedTree } }, {
         store,
         initialize: ({ tree }) => tree.viewWith(first.configuration)
@@ -146,7 +144,7 @@ console.log("stale store");
         return new TreeViewConfiguration({ schema: sf.object("Site", fields, { allowUnknownOptionalFields: true }) });
     });
     const id = `parts-${process.pid}`;
-    const client = (mode) => new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket, mode });
+    const client = (mode) => new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), mode });
     const old = await client().open(id, { initialObjects: { site: SharedTree } },
         { initialize: ({ site }) => site.viewWith(earlier).initialize({ name: "Weir" }) });
     const oldView = old.initialObjects.site.viewWith(earlier, { upgradeOnWrite: true });

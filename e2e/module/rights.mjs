@@ -1,16 +1,14 @@
 // Changes the role of a user whose clients have documents of both kinds open. Prints the name of each part that works.
-// usage: node rights.mjs MODULES URL PROJECT KEY PASSWORD, where PROJECT has the package ws
+// usage: node rights.mjs MODULES URL KEY PASSWORD
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { ThalwegTokenProvider } from "../../service/fluid-tokens/index.js";
 
-const [modules, url, project, key, password] = process.argv.slice(2);
+const [modules, url, key, password] = process.argv.slice(2);
 const { SharedClaims, SharedMap, ThalwegClient } = await import(pathToFileURL(resolve(modules, "thalweg.js")));
 const { openText } = await import(pathToFileURL(resolve(modules, "thalweg-local.js")));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const schema = { initialObjects: { map: SharedMap, seats: SharedClaims } };
 const noAccess = { status: 403, retryable: false };
 
@@ -26,7 +24,7 @@ async function members(method, path, body) {
     return response.json();
 }
 
-const options = (tokenProvider) => ({ url, tenant: "local", tokenProvider, webSocket });
+const options = (tokenProvider) => ({ url, tenant: "local", tokenProvider });
 
 async function user(name) {
     const own = options(await ThalwegTokenProvider.login(url, `${name}@example.org`, password));

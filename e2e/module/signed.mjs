@@ -1,17 +1,15 @@
 // Signed documents: without a service, with test keys, in folders, and with a Java client. Prints each part that works.
-// usage: node signed.mjs MODULE URL PROJECT FOLDER AUTHOR, where PROJECT has ws, and AUTHOR has written the tables "votes"
+// usage: node signed.mjs MODULE URL FOLDER AUTHOR, where AUTHOR has written the tables "votes"
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project, folder, javaAuthor] = process.argv.slice(2);
+const [module, url, folder, javaAuthor] = process.argv.slice(2);
 const local = await import(pathToFileURL(resolve(module)));
 const { insecureTestKey } = await import(pathToFileURL(resolve(module, "../testing/index.js")));
 const { clearStore, InsecureTokenProvider, openSignedTables, openSignedText, SignedReplica, SigningKey } = local;
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
-const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Bob"), webSocket };
+const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Bob") };
 const unique = (name) => `${name}-${folder.replace(/\W/g, "")}`;
 const send = async (from, to) => to.deliver(await from.itemsSince(to.heads()));
 const checks = (replica) => replica.alerts().map(({ check }) => check);

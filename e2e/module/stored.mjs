@@ -1,18 +1,16 @@
 // Opens texts that are stored in a folder, with and without the service. Prints the name of each part that works.
-// usage: node stored.mjs MODULE URL PROJECT FOLDER, where PROJECT has the package ws
+// usage: node stored.mjs MODULE URL FOLDER
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { appendFile, readdir, readFile, writeFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
-const [module, url, project, store, role] = process.argv.slice(2);
+const [module, url, store, role] = process.argv.slice(2);
 const { InsecureTokenProvider, openText } = await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
-const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket };
+const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Ada") };
 const name = `minutes-${store.replace(/\W/g, "")}`; // Each folder has a text of its own.
 const nowhere = { ...options, url: "http://127.0.0.1:9" };
 
@@ -30,7 +28,7 @@ if (role === "second") {
 }
 
 async function run(as) {
-    const child = spawn(process.execPath, [fileURLToPath(import.meta.url), module, url, project, store, as],
+    const child = spawn(process.execPath, [fileURLToPath(import.meta.url), module, url, store, as],
         { stdio: ["ignore", "pipe", "inherit"] });
     let printed = "";
     child.stdout.on("data", (data) => { printed += data; });

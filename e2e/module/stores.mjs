@@ -1,15 +1,13 @@
 // Copies, damages and clears folders with stored texts. Prints the name of each part that works.
-// usage: node stores.mjs MODULE URL PROJECT FOLDER, where PROJECT has the package ws
+// usage: node stores.mjs MODULE URL FOLDER
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project, folder] = process.argv.slice(2);
+const [module, url, folder] = process.argv.slice(2);
 const { clearStore, InsecureTokenProvider, openText } = await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
-const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket };
+const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Ada") };
 const open = (name, store, more) => openText(name, { ...options, store: store && join(folder, store), ...more });
 const unique = (name) => `${name}-${folder.replace(/\W/g, "")}`;
 console.warn = () => {};

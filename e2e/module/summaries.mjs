@@ -1,4 +1,5 @@
 // A client with `summaries: true` writes a summary although the service writes its own. Prints who has proposed it.
+// It observes the sockets through the option `webSocket`, and so also shows that a class other than the global one works.
 // usage: node summaries.mjs MODULE URL PROJECT, where PROJECT has the package ws
 import { createRequire } from "node:module";
 import { resolve } from "node:path";

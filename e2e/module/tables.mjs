@@ -1,15 +1,13 @@
 // Edits tables and a list that a Java client has filled, and stores them in folders. Prints each part that works.
-// usage: node tables.mjs MODULE URL PROJECT FOLDER, where PROJECT has the package ws
+// usage: node tables.mjs MODULE URL FOLDER
 import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project, folder] = process.argv.slice(2);
+const [module, url, folder] = process.argv.slice(2);
 const { clearStore, InsecureTokenProvider, openList, openTables, openText } = await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
-const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Bob"), webSocket };
+const options = { url, tokenProvider: new InsecureTokenProvider("12345", "Bob") };
 const unique = (name) => `${name}-${folder.replace(/\W/g, "")}`;
 console.warn = () => {};
 

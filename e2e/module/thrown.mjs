@@ -1,15 +1,13 @@
 // Throws values of every kind in each kind of callback. Prints the name of each part that works.
-// usage: node thrown.mjs MODULE URL PROJECT, where MODULE is thalweg-full.js and PROJECT has the package ws
+// usage: node thrown.mjs MODULE URL, where MODULE is thalweg-full.js
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project] = process.argv.slice(2);
+const [module, url] = process.argv.slice(2);
 const full = await import(pathToFileURL(resolve(module)));
 const local = await import(pathToFileURL(resolve(module, "../thalweg-local.js")));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const { SchemaFactory, SharedCounter, SharedMap, SharedMatrix, SharedString, SharedTree, ThalwegClient, Tree } = full;
 
 const plain = new Error("plain");
@@ -143,14 +141,14 @@ await Promise.all(values.map(async (value, index) => {
         let calls = 0;
         return { fetchToken: (request) => (calls++ === 0 ? throwing(value)() : tokens.fetchToken(request)) };
     };
-    const document = await new ThalwegClient({ url, tokenProvider: failingOnce(), webSocket }).open(`tokens-${run}-${index}`);
-    const { session } = await local.openText(`token-text-${run}-${index}`, { url, tokenProvider: failingOnce(), webSocket });
+    const document = await new ThalwegClient({ url, tokenProvider: failingOnce() }).open(`tokens-${run}-${index}`);
+    const { session } = await local.openText(`token-text-${run}-${index}`, { url, tokenProvider: failingOnce() });
     await Promise.all([document.close(), session.close()]);
 }));
 console.log("tokens");
 
 await Promise.all(values.map(async (value, index) => {
-    const open = () => local.openList(`list-${run}-${index}`, { url, tokenProvider: tokens, webSocket });
+    const open = () => local.openList(`list-${run}-${index}`, { url, tokenProvider: tokens });
     const [ada, bob] = [await open(), await open()];
     let changes = 0;
     ada.list.on("changed", throwing(value));

@@ -1,20 +1,18 @@
 // Edits a SharedTree with thalweg/full, next to a client of the small module. Prints the name of each part that works.
-// usage: node trees.mjs MODULE URL PROJECT, where PROJECT has the package ws
+// usage: node trees.mjs MODULE URL
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project] = process.argv.slice(2);
+const [module, url] = process.argv.slice(2);
 const full = await import(pathToFileURL(resolve(module)));
 const small = await import(pathToFileURL(resolve(module, "../thalweg.js")));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const { SchemaFactory, SharedMap, SharedString, SharedTree, Tree, TreeStatus, TreeViewConfiguration } = full;
 const id = `plan-${Date.now()}`;
 const schema = { initialObjects: { tree: SharedTree, map: SharedMap } };
 const client = (from, name, options) =>
-    new from.ThalwegClient({ url, tokenProvider: new from.InsecureTokenProvider("12345", name), webSocket, ...options });
+    new from.ThalwegClient({ url, tokenProvider: new from.InsecureTokenProvider("12345", name), ...options });
 const plain = (node) => JSON.parse(JSON.stringify(node));
 const titles = (cards) => cards.map((card) => card.title).join(" ");
 

@@ -1,16 +1,14 @@
 // Undoes a restore of structures behind handles, and an edit during one. Prints the name of each part that works.
-// usage: node undo-restore.mjs MODULE URL PROJECT, where PROJECT has the package ws
+// usage: node undo-restore.mjs MODULE URL
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
-const [module, url, project] = process.argv.slice(2);
+const [module, url] = process.argv.slice(2);
 const { InsecureTokenProvider, SharedMatrix, SharedString, ThalwegClient } = await import(pathToFileURL(resolve(module)));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
 const id = `lighthouse-${Date.now()}`;
 const [ines, omar] = ["Ines", "Omar"].map((name) =>
-    new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", name), webSocket }));
+    new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", name) }));
 const hers = await ines.open(id, undefined, { undoAll: true });
 await hers.connected();
 const his = await omar.open(id, undefined, { undoAll: true });

@@ -1,17 +1,15 @@
 // Passes values that JSON cannot represent to both modules. Prints the name of each part that works.
-// usage: node values.mjs MODULE URL PROJECT, where PROJECT has the package ws
+// usage: node values.mjs MODULE URL
 import assert from "node:assert/strict";
-import { createRequire } from "node:module";
 import { dirname, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { runInNewContext } from "node:vm";
 
-const [module, url, project] = process.argv.slice(2);
+const [module, url] = process.argv.slice(2);
 const { Codec, ConsensusQueue, InsecureTokenProvider, SharedCell, SharedDirectory, SharedMap, ThalwegClient } =
     await import(pathToFileURL(resolve(module)));
 const { TextDocument } = await import(pathToFileURL(resolve(dirname(module), "thalweg-local.js")));
-const { WebSocket: webSocket } = createRequire(pathToFileURL(`${resolve(project)}/`))("ws");
-const client = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada"), webSocket });
+const client = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", "Ada") });
 const document = await client.create({
     initialObjects: { map: SharedMap, cell: SharedCell, folders: SharedDirectory, jobs: ConsensusQueue },
 });

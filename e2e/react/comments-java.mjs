@@ -3,10 +3,9 @@
 import assert from "node:assert/strict";
 import { Comments } from "thalweg/comments";
 import { SharedMap, SharedString, ThalwegClient } from "thalweg/full";
-import { WebSocket as webSocket } from "ws";
 
 const [url, id, jwt] = process.argv.slice(2);
-const container = await new ThalwegClient({ url, tokenProvider: { fetchToken: () => jwt }, webSocket })
+const container = await new ThalwegClient({ url, tokenProvider: { fetchToken: () => jwt } })
     .open(id, { initialObjects: { body: SharedString, cards: SharedMap, comments: SharedMap } });
 await container.synced();
 const user = { id: "bob", name: "Bob" };

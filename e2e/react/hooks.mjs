@@ -19,7 +19,6 @@ import {
     ClientSuspense, ThalwegProvider, useBlobUrl, useClient, useDocument, usePresence, useStatus, useStructure, useText, useTree, useValue,
 } from "thalweg/react";
 import { useSuggestions } from "thalweg/suggestions/react";
-import { WebSocket as webSocket } from "ws";
 
 const [url, emptyUrl, folder] = process.argv.slice(2);
 const dom = new Window();
@@ -39,7 +38,7 @@ let id;
 
 /** Returns a client that lists the documents that it has opened. */
 function clientOf(name, at = url, tokenProvider = tokens(name)) {
-    const client = new ThalwegClient({ url: at, tokenProvider, webSocket });
+    const client = new ThalwegClient({ url: at, tokenProvider });
     const opened = [];
     return { opened, open: (...parameters) => client.open(...parameters).then((document) => opened[opened.push(document) - 1]) };
 }
@@ -207,7 +206,7 @@ const tests = {
             const items = useTree(useDocument(id, schema).initialObjects.tree, next);
             return h("button", { onClick: () => items.push(new Note({ title: "b" })) }, useValue(items).map(({ title }) => title));
         }
-        const viewer = new ThalwegClient({ url, tokenProvider: tokens("Cy"), webSocket, mode: "read" });
+        const viewer = new ThalwegClient({ url, tokenProvider: tokens("Cy"), mode: "read" });
         const pages = [mount(clientOf("Ada"), h(List)), mount(viewer, h(List))];
         await Promise.all(pages.map((page) => page.shows("a")));
         // Rendering has not upgraded the document, so the previous release still works.
@@ -249,7 +248,7 @@ const tests = {
     },
 
     async drafts() {
-        const client = new ThalwegClient({ url, tokenProvider: tokens("Ada"), webSocket });
+        const client = new ThalwegClient({ url, tokenProvider: tokens("Ada") });
         const document = await client.open(id, schema, {
             initialize: ({ tree }) => tree.viewWith(configuration).initialize([{ title: "Mast", votes: 0 }]),
         });
@@ -436,8 +435,8 @@ const tests = {
             ada = options.store ? opened : ada;
             return `${useValue(opened.text, (text) => text.text)}: ${describe(useStatus(opened))}`;
         }
-        const page = mount(undefined, h(Text, { options: { url, webSocket, tokenProvider: tokens("Ada"), store: join(folder, "texts") } }));
-        const other = mount(undefined, h(Text, { options: { url, webSocket, tokenProvider: tokens("Ben") } }));
+        const page = mount(undefined, h(Text, { options: { url, tokenProvider: tokens("Ada"), store: join(folder, "texts") } }));
+        const other = mount(undefined, h(Text, { options: { url, tokenProvider: tokens("Ben") } }));
         await page.shows(": connected stored");
         ada.text.insert(0, "on");
         await page.shows("on: connected stored");

@@ -5,7 +5,6 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { InsecureTokenProvider, SharedMap, ThalwegClient } from "thalweg/full";
 import { documentStore, textStore } from "thalweg/stores";
-import { WebSocket as webSocket } from "ws";
 import { belongsTo } from "./node_modules/thalweg/stores/authors.js";
 import { workOf } from "./node_modules/thalweg/stores/work.js";
 
@@ -14,7 +13,7 @@ const refusal = (status, userId) => Object.assign(new Error("refused"), { status
 /* Returns the user of a request, or throws. */
 let login;
 const tokenProvider = { fetchToken: async (request) => new InsecureTokenProvider("12345", { id: login(request) }).fetchToken(request) };
-let client = new ThalwegClient({ url, tokenProvider, webSocket });
+let client = new ThalwegClient({ url, tokenProvider });
 const as = (name) => () => name;
 const failing = (error) => () => {
     throw error;
@@ -44,7 +43,7 @@ async function visit(store, user) {
 const working = (user) => Object.assign(user, { leavesWork: true });
 const containers = () => documentStore(client, randomUUID(), { initialObjects: { root: SharedMap } });
 
-for (const store of [containers(), textStore(randomUUID(), { url, tokenProvider, webSocket })]) {
+for (const store of [containers(), textStore(randomUUID(), { url, tokenProvider })]) {
     const left = await visit(store, working(as("ada")));
     const work = workOf(left);
     assert.equal(await visit(store, failing(new Error("offline"))), left);
@@ -68,7 +67,7 @@ for (const store of [containers(), textStore(randomUUID(), { url, tokenProvider,
 
 // One person can have another id in each document, or in each token.
 for (const user of [({ documentId }) => `ada of ${documentId}`, () => randomUUID()]) {
-    client = new ThalwegClient({ url, tokenProvider, webSocket });
+    client = new ThalwegClient({ url, tokenProvider });
     const store = containers();
     const left = await visit(store, working(user));
     await visit(containers(), (request) => user(request));

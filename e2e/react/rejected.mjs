@@ -6,7 +6,6 @@ import { Window } from "happy-dom";
 import { createElement as h, StrictMode, useEffect } from "react";
 import { SharedMap, ThalwegClient } from "thalweg/full";
 import { useStatus } from "thalweg/react";
-import { WebSocket as webSocket } from "ws";
 
 const [url, id, manager, limited] = process.argv.slice(2);
 const dom = new Window();
@@ -21,7 +20,7 @@ async function until(condition) {
 }
 
 function open(jwt) {
-    return new ThalwegClient({ url, tokenProvider: { fetchToken: () => jwt }, webSocket })
+    return new ThalwegClient({ url, tokenProvider: { fetchToken: () => jwt } })
         .open(id, { initialObjects: { header: SharedMap, comments: SharedMap } });
 }
 

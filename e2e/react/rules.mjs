@@ -2,12 +2,11 @@
 // usage: node --preserve-symlinks rules.mjs URL DOCUMENT TOKEN; the part "stock" has numbers, and its rule has release 1
 import assert from "node:assert/strict";
 import { SharedMap, ThalwegClient } from "thalweg/full";
-import { WebSocket as webSocket } from "ws";
 
 const [url, id, token] = process.argv.slice(2);
 
 function open(release) {
-    return new ThalwegClient({ url, tokenProvider: { fetchToken: () => token }, webSocket })
+    return new ThalwegClient({ url, tokenProvider: { fetchToken: () => token } })
         .open(id, { release, initialObjects: { stock: SharedMap } });
 }
 

@@ -4,7 +4,6 @@
 //
 // Two members of the tenant "local" edit one map with Fluid's Azure client, and a viewer reads it. Prints the results as JSON.
 
-import "./navigator.mjs";
 import { AzureClient } from "@fluidframework/azure-client";
 import { SharedMap } from "@fluidframework/map/legacy";
 import { ThalwegTokenProvider } from "../../service/fluid-tokens/index.js";

@@ -6,7 +6,6 @@
 // "mark" on the standard input is answered with the longest time in milliseconds for which a client received nothing since
 // the last one. In the end, the program prints how many edits there were, or fails.
 
-import "./navigator.mjs";
 import { createHmac } from "node:crypto";
 import { createInterface } from "node:readline";
 import { AzureClient } from "@fluidframework/azure-client";

@@ -3,7 +3,6 @@
 import { createHmac, randomUUID } from "node:crypto";
 import { EventEmitter } from "node:events";
 import { Socket } from "phoenix";
-import WebSocket from "ws";
 
 const base64 = (value) => Buffer.from(typeof value === "string" ? value : JSON.stringify(value)).toString("base64url");
 

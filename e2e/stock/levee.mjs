@@ -5,7 +5,6 @@
 // Two clients edit a document until the service has accepted two summaries. Then a third one loads it. Prints the results
 // as JSON.
 
-import "./navigator.mjs";
 import { createDetachedContainer, loadExistingContainer } from "@fluidframework/container-loader/internal";
 import { createDOProviderContainerRuntimeFactory, createFluidContainer } from "@fluidframework/fluid-static/internal";
 import { SharedMap } from "@fluidframework/map/legacy";

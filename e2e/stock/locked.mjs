@@ -3,7 +3,6 @@
 //
 //   node locked.mjs PORT TENANT DOCUMENT LIMITED_TOKEN FULL_TOKEN
 
-import "./navigator.mjs";
 import { AzureClient } from "@fluidframework/azure-client";
 import { kinds } from "./kinds.mjs";
 

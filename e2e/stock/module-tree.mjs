@@ -1,19 +1,17 @@
 // Runs one program with Fluid's client and with thalweg/full on the same documents. Prints who created each,
 // and the name of a further part.
 // usage: node module-tree.mjs MODULE PORT
-import "./navigator.mjs";
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { TinyliciousClient } from "@fluidframework/tinylicious-client";
 import * as fluid from "fluid-framework";
-import { WebSocket as webSocket } from "ws";
 
 const [module, port] = process.argv.slice(2);
 const thalweg = await import(pathToFileURL(resolve(module)));
 const theirs = new TinyliciousClient({ connection: { port: Number(port), domain: "http://127.0.0.1" } });
-const ours = new thalweg.ThalwegClient({ url: `http://127.0.0.1:${port}`, webSocket,
+const ours = new thalweg.ThalwegClient({ url: `http://127.0.0.1:${port}`,
   tokenProvider: new thalweg.InsecureTokenProvider("12345", "Ada") });
 
 function program(name, { SchemaFactory, SharedTree, Tree, TreeViewConfiguration }, create, get) {

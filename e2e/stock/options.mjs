@@ -4,7 +4,6 @@
 //   node options.mjs ADDRESS read ID    prints the keys of its map with the lengths of their values
 //   node options.mjs ADDRESS local      creates a document in the mode "local"; prints the error
 
-import "./navigator.mjs";
 import { createHmac } from "node:crypto";
 import { AzureClient } from "@fluidframework/azure-client";
 import { SharedMap } from "@fluidframework/map/legacy";

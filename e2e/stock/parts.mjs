@@ -2,14 +2,12 @@
 //
 //   node parts.mjs MODULES ADDRESS PASSWORD
 
-import "./navigator.mjs";
 import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { AzureClient } from "@fluidframework/azure-client";
 import { SharedCounter } from "@fluidframework/counter/legacy";
 import { SharedMap } from "@fluidframework/map/legacy";
-import { WebSocket as webSocket } from "ws";
 import { ThalwegTokenProvider } from "../../service/fluid-tokens/index.js";
 
 const [modules, url, password] = process.argv.slice(2);
@@ -18,7 +16,7 @@ const tokenProvider = await ThalwegTokenProvider.login(url, "ada@example.org", p
 const failures = [];
 const logger = { send: ({ error }) => /channelFactoryNotRegistered/.test(error) && failures.push(error) };
 const fluid = new AzureClient({ connection: { type: "local", endpoint: url, tokenProvider }, logger });
-const client = new thalweg.ThalwegClient({ url, tenant: "local", tokenProvider, webSocket, summaries: false });
+const client = new thalweg.ThalwegClient({ url, tenant: "local", tokenProvider, summaries: false });
 const grown = { initialObjects: { map: thalweg.SharedMap, likes: thalweg.SharedCounter } };
 
 async function until(holds) {

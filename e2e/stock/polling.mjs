@@ -5,7 +5,6 @@
 // Two clients edit one map through the proxy. Then Socket.IO's client upgrades from polling to a WebSocket without the
 // proxy. Prints the results as JSON.
 
-import "./navigator.mjs";
 import { createServer, request } from "node:http";
 import { TinyliciousClient } from "@fluidframework/tinylicious-client";
 import { SharedMap } from "@fluidframework/map/legacy";

@@ -3,7 +3,6 @@
 //
 //   node read.mjs PORT DOCUMENT SEQUENCE_NUMBER KEYS
 
-import "./navigator.mjs";
 import { SharedMap } from "@fluidframework/map/legacy";
 import { TinyliciousClient } from "@fluidframework/tinylicious-client";
 

@@ -3,14 +3,12 @@
 //   "read":  opens the document anew with each client. Waits until these and all earlier clients show the rest of the line
 //   "send":  connects the offline clients, lets Fluid's client edit, and prints the numbers of unsent edits
 // usage: node rebuilt-tree.mjs PORT ID MODULE...
-import "./navigator.mjs";
 import assert from "node:assert/strict";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { TinyliciousClient } from "@fluidframework/tinylicious-client";
 import * as fluid from "fluid-framework";
-import { WebSocket as webSocket } from "ws";
 
 // Fluid logs failed assertions with console.log.
 const print = console.log;
@@ -21,7 +19,7 @@ const theirs = new TinyliciousClient({ connection: { port: Number(port), domain:
 const programs = [{ module: fluid, get: async (schema) => (await theirs.getContainer(id, schema, "2")).container }];
 for (const file of files) {
   const module = await import(pathToFileURL(file));
-  const client = new module.ThalwegClient({ url: `http://127.0.0.1:${port}`, webSocket,
+  const client = new module.ThalwegClient({ url: `http://127.0.0.1:${port}`,
     tokenProvider: new module.InsecureTokenProvider("12345", "Ada") });
   programs.push({ module, get: (schema) => client.getContainer(id, schema) });
 }

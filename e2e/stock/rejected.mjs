@@ -2,7 +2,6 @@
 //
 //   node rejected.mjs PORT TENANT DOCUMENT TOKEN
 
-import "./navigator.mjs";
 import { AzureClient } from "@fluidframework/azure-client";
 import { kinds } from "./kinds.mjs";
 

@@ -9,7 +9,6 @@
 // order in which they arrive and may complete in another. The test chooses the names: "doc" identifies a container,
 // "object" one of its structures.
 
-import "./navigator.mjs";
 import { createHash, randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
 import { AzureClient } from "@fluidframework/azure-client";

@@ -1,7 +1,6 @@
 // Uses the rarer features of Fluid's SharedTree, for TreeFeaturesIT. After each step it prints the document's id and
 // trees, and waits for a line with the sequence number of the test's edits.
 // usage: node tree-features.mjs PORT
-import "./navigator.mjs";
 import assert from "node:assert/strict";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -2,7 +2,6 @@
 // "add TEXT", "upgrade FIELDS" or "wait SEQUENCE_NUMBER FIELDS", which expects the schema with that many fields. When
 // nothing is pending, it prints its tree.
 // usage: node tree-upgrades.mjs PORT
-import "./navigator.mjs";
 import assert from "node:assert/strict";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,7 +1,6 @@
 // Fluid's client and another one edit a text and a matrix in which a third one removes and undoes.
 // Prints the name of each case.
 // usage: node undo.mjs MODULE PORT FOLDER
-import "./navigator.mjs";
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -9,14 +8,13 @@ import { pathToFileURL } from "node:url";
 import { SharedMatrix } from "@fluidframework/matrix/legacy";
 import { SharedString } from "@fluidframework/sequence/legacy";
 import { TinyliciousClient } from "@fluidframework/tinylicious-client";
-import { WebSocket as webSocket } from "ws";
 
 const [module, port, folder] = process.argv.slice(2);
 const thalweg = await import(pathToFileURL(resolve(module)));
 const id = `undo-${crypto.randomUUID()}`;
 
 async function open(user, store) {
-  const client = new thalweg.ThalwegClient({ url: `http://127.0.0.1:${port}`, webSocket, store,
+  const client = new thalweg.ThalwegClient({ url: `http://127.0.0.1:${port}`, store,
     tokenProvider: new thalweg.InsecureTokenProvider("12345", user) });
   const container = await client.open(id, { initialObjects: { text: thalweg.SharedString, table: thalweg.SharedMatrix } }, {
     initialize({ text, table }) {

@@ -6,7 +6,6 @@ import { ThalwegClient } from "thalweg/app";
 import { backendOptions } from "thalweg/backend";
 import { Comments } from "thalweg/comments";
 import { Suggestions } from "thalweg/suggestions";
-import { WebSocket } from "ws";
 import { configurations, schema } from "./schema.mjs";
 
 const url = process.argv[2];
@@ -24,7 +23,7 @@ async function signUp(username) {
   const json = async (...request) => (await send(...request)).json();
   const { csrf } = await json("/api/session");
   const options = await backendOptions(`${url}/thalweg`, { fetch: (address) => send(address) });
-  const client = new ThalwegClient({ ...options, webSocket: WebSocket });
+  const client = new ThalwegClient(options);
   return { send, json, client, post: (path, parameters) => json(path, { ...parameters, _csrf: csrf }) };
 }
 const fieldsOf = ({ initialObjects }) => initialObjects.fields.viewWith(configurations.fields).root;

@@ -1,13 +1,11 @@
 // Prints what a keystroke and an idle hour cost, as counted by test/worker.ts here or by test/server.ts of the Deno sample.
 // usage: node costs.mjs URL, with a service that has just been started
-import { createRequire } from "node:module";
 import { setTimeout as wait } from "node:timers/promises";
 import { InsecureTokenProvider, openText } from "../../../web/target/module/thalweg-local.js";
 
 const [KEYSTROKES, PAUSE, IDLE] = [3000, 120, 360_000];
 const [url] = process.argv.slice(2);
-const { WebSocket: webSocket } = createRequire(new URL("../../module/", import.meta.url))("ws");
-const open = (user) => openText("costs", { url, webSocket, tokenProvider: new InsecureTokenProvider("12345", user) });
+const open = (user) => openText("costs", { url, tokenProvider: new InsecureTokenProvider("12345", user) });
 const counts = async () => (await fetch(`${url}/counts`)).json();
 
 async function report(title, units, work) {

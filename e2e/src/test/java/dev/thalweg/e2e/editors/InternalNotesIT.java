@@ -92,7 +92,7 @@ class InternalNotesIT {
 
     @Test
     void inNode() throws IOException {
-        ProcessCommand.of("node", "--preserve-symlinks", "--experimental-websocket", "internal.test.mjs")
+        ProcessCommand.of("node", "--preserve-symlinks", "internal.test.mjs")
                 .folder(Samples.install("e2e/editors"))
                 .environment(Map.of("SERVICE_URL", service.address(), "SERVICE_KEY", KEY))
                 .limit(Duration.ofMinutes(10)).run();

@@ -103,7 +103,7 @@ final class Wiki implements AutoCloseable {
     void runInNode(String name) throws IOException {
         Path project = Samples.install("e2e/editors");
         ProcessCommand.of(project.resolve("prepare").toAbsolutePath().toString()).run();
-        ProcessCommand.of("node", "--preserve-symlinks", "--experimental-websocket", name + ".test.mjs")
+        ProcessCommand.of("node", "--preserve-symlinks", name + ".test.mjs")
                 .folder(project).environment(Map.of("SERVICE_URL", service.address(), "SERVICE_KEY", KEY))
                 .limit(Duration.ofMinutes(5)).run();
     }

@@ -32,8 +32,7 @@ class AccountsIT {
     void javaScriptClientsFollowChangesOfTheRole() throws Exception {
         try (AccountsService service = AccountsService.start(folder, "local",
                 Map.of("Ada", "member", "Bob", "viewer"))) {
-            assertThat(ProcessCommand.of("node", "rights.mjs", MODULES, service.address(),
-                    Samples.install("e2e/stock").toAbsolutePath().toString(), AccountsService.KEY,
+            assertThat(ProcessCommand.of("node", "rights.mjs", MODULES, service.address(), AccountsService.KEY,
                     AccountsService.PASSWORD).folder(ROOT.resolve("e2e/module")).limit(Duration.ofMinutes(3)).run()
                     .lines()).containsExactly("viewer", "demotion", "removal", "documents", "errors of providers");
         }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.map.SharedMap;
-import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Migration;
@@ -201,7 +200,7 @@ class ReleaseGuideIT {
                 }).join().close();
             }
             try (ChildProcess pages = ProcessCommand.of("node", ROOT.resolve("e2e/module/release-guide.mjs").toString(),
-                    service.address(), KEY, Samples.install("samples/module").toString()).folder(folder).startPiped()) {
+                    service.address(), KEY).folder(folder).startPiped()) {
                 assertThat(pages.readLine()).as(pages::log).isEqualTo("edited");
                 ROWS.forEach(row -> row.migrate(backend));
                 pages.writeLine("migrated");

@@ -56,7 +56,7 @@ class LocalModuleIT {
                 MODULE.toString()).run();
         JsonObject read = JsonCasts.object(JsonValue.parse(printed), "the result");
         assertThat(read.require("text")).isEqualTo(JsonValue.parse("[\"here\",4,4]"));
-        assertThat(read.string("missing")).startsWith("argument: ").contains("package ws");
+        assertThat(read.string("missing")).startsWith("argument: ").contains("webSocket is missing", "Node.js 26");
         assertThat(read.string("named")).isEqualTo("argument");
     }
 

@@ -38,9 +38,8 @@ class ModuleDocumentsIT {
     final TestBrowser browser = new TestBrowser();
 
     private List<String> run(String script, String module, String... more) throws Exception {
-        Samples.install(PROJECT);
         ProcessCommand command = ProcessCommand.of("node", "e2e/module/" + script, "web/target/module/" + module,
-                browser.server().address(""), PROJECT, more.length == 0 ? "" : more[0]);
+                browser.server().address(""), more.length == 0 ? "" : more[0]);
         return command.folder(ROOT).run().lines().toList();
     }
 
@@ -58,7 +57,8 @@ class ModuleDocumentsIT {
 
     @Test
     void aClientThatAsksForSummariesWritesThem() throws Exception {
-        assertThat(run("summaries.mjs", "thalweg-full.js")).containsExactly("on request");
+        assertThat(run("summaries.mjs", "thalweg-full.js", Samples.install(PROJECT).toString()))
+                .containsExactly("on request");
     }
 
     @Test

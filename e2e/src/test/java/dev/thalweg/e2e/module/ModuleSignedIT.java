@@ -10,7 +10,6 @@ import dev.thalweg.byzantine.EquivocationProof;
 import dev.thalweg.byzantine.SignedEntry;
 import dev.thalweg.byzantine.SignedReplica;
 import dev.thalweg.byzantine.internal.SignedTables;
-import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.eventgraph.TableDocument;
 import dev.thalweg.json.JsonObject;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("interop")
 class ModuleSignedIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
-    private static final String PROJECT = "samples/module";
     private static final String OPEN = """
             async (url) => {
                 const { InsecureTokenProvider, openSignedText } = await import("/module/thalweg-local.js");
@@ -74,7 +72,6 @@ class ModuleSignedIT {
 
     @Test
     void javaAndNodeVerifyEachOther(@TempDir Path folder) throws Exception {
-        Samples.install(PROJECT);
         String url = browser.server().address("");
         String name = "votes-" + folder.toString().replaceAll("\\W", "");
         JvmSigner signer = JvmSigner.generate();
@@ -96,7 +93,7 @@ class ModuleSignedIT {
                     SyncLimits.DEFAULT, items -> {});
             exchange(machine, peer, client);
             assertThat(ProcessCommand.of("node", "e2e/module/signed.mjs", "web/target/module/thalweg-local.js", url,
-                    PROJECT, folder.toString(), author).folder(ROOT).run().lines())
+                    folder.toString(), author).folder(ROOT).run().lines())
                     .containsExactly("replicas", "test keys", "stored", "devices", "service");
             exchange(machine, peer, client);
         }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
-import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("interop")
 class ModuleTablesIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
-    private static final String PROJECT = "samples/module";
     private static final Codec<Tool> TOOL = Codecs.object(Field.of("place", Codecs.STRING, Tool::place),
             Field.of("count", Codecs.integer(0, 9), Tool::count), Tool::new);
     private static final String OPEN = """
@@ -54,7 +52,6 @@ class ModuleTablesIT {
 
     @Test
     void javaAndNodeEditTheSameDocuments(@TempDir Path folder) throws Exception {
-        Samples.install(PROJECT);
         String suffix = "-" + folder.toString().replaceAll("\\W", "");
         try (ThalwegClient client = client()) {
             SharedDocument<Tables> shed = get(client.openTables("shed" + suffix));
@@ -67,7 +64,7 @@ class ModuleTablesIT {
             shed.edit(tables -> tables.table("tools", TOOL).update("saw", saw -> new Tool("bench", saw.count())));
 
             assertThat(ProcessCommand.of("node", "e2e/module/tables.mjs", "web/target/module/thalweg-local.js",
-                    browser.server().address(""), PROJECT, folder.toString()).folder(ROOT).run().lines())
+                    browser.server().address(""), folder.toString()).folder(ROOT).run().lines())
                     .containsExactly("tables", "list", "stored tables", "stored list");
             shed.connect();
             get(shed.synced());

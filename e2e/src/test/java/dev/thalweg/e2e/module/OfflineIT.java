@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
-import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.ServiceProcess;
 import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.e2e.support.StockClient;
@@ -102,9 +101,8 @@ class OfflineIT {
 
     @Test
     void aFolderOfNodeIsCopiedDamagedAndCleared(@TempDir Path folder) throws Exception {
-        Samples.install("samples/module");
         assertThat(ProcessCommand.of("node", "e2e/module/offline.mjs", "web/target/module/thalweg-full.js",
-                browser.server().address(""), "samples/module", folder.toString()).folder(ROOT).run().lines())
+                browser.server().address(""), folder.toString()).folder(ROOT).run().lines())
                 .containsExactly("killed", "copied", "damaged", "expired", "discarded", "handed over", "cleared");
     }
 }

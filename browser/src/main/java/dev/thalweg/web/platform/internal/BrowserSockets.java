@@ -51,13 +51,11 @@ public final class BrowserSockets implements TextSocket.Factory {
     public static JSObject required(JSObject given) {
         JSObject found = isMissing(given) ? own() : given;
         if (isMissing(found)) {
-            throw new IllegalArgumentException(
-                    "webSocket is missing, and this program has no class WebSocket of its own,"
-                            + " as in Node.js before version 22: install the package ws and pass its class as the option"
-                            + " webSocket");
+            throw new IllegalArgumentException("webSocket is missing, and there is no global class WebSocket:"
+                    + " pass one as this option, or use Node.js 26 or newer");
         }
         if (!isClass(found)) {
-            throw new IllegalArgumentException("webSocket must be a class of sockets, as that of the package ws");
+            throw new IllegalArgumentException("webSocket must be a class like WebSocket");
         }
         return found;
     }

@@ -112,8 +112,8 @@ public final class VisitBenchmark {
         long bytes = storedBytes();
         long statements = statements();
         long millis = processorMillis();
-        String requests = ProcessCommand.of("node", "--no-warnings", "--experimental-websocket",
-                "src/test/resources/visits.mjs", "../../browser/target/module", url, kind, String.valueOf(firstKey),
+        String requests = ProcessCommand.of("node", "src/test/resources/visits.mjs",
+                "../../browser/target/module", url, kind, String.valueOf(firstKey),
                 String.valueOf(ROWS), String.valueOf(rounds), remark).limit(LIMIT).run();
         Thread.sleep(afterwards);
         double visits = (double) ROWS * rounds;
