@@ -57,7 +57,7 @@ const sample = (name: string) => (port: string, folder: string) =>
   ["env", "THALWEG_BUILT=1", repository(`samples/${name}/run`), port, folder];
 
 export const COLUMNS: Record<string, Column> = {
-  hocuspocus: { title: "Hocuspocus 4.8", command: hocuspocusService(false), client: yjsText },
+  hocuspocus: { title: "Hocuspocus 4.11", command: hocuspocusService(false), client: yjsText },
   compressed: { title: "Hocuspocus, compressed", command: hocuspocusService(true), client: yjsText },
   string: { title: "SharedString", command: thalwegService, client: thalwegString },
   text: { title: "local-first text", command: thalwegService, client: thalwegText },

@@ -10,7 +10,7 @@ import { P99_LIMIT_MILLIS, repository, ROUND_TRIP_MILLIS, settings } from "./set
 
 type Row<F> = [label: string, figure: (figures: F) => number | undefined, decimals?: number];
 
-const RICH_TITLES: Record<string, string> = { hocuspocus: "Hocuspocus 4.8", compressed: "Hocuspocus, compressed", thalweg: "Thalweg" };
+const RICH_TITLES: Record<string, string> = { hocuspocus: "Hocuspocus 4.11", compressed: "Hocuspocus, compressed", thalweg: "Thalweg" };
 
 const RICH_ROWS: Row<RichFigures>[] = [
   ["bytes per keystroke on the wire", ({ bytesUp, bytesDown }) => bytesUp + bytesDown],

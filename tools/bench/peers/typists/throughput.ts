@@ -49,6 +49,6 @@ async function measure(title: string, command: Command, create: (port: number) =
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
 if (settings.training) train();
 console.log("| service | edits per second | range | cores: service | cores: load program |\n| --- | --: | --: | --: | --: |");
-await measure("Hocuspocus 4.8", hocuspocusService(false), yjsMap);
+await measure("Hocuspocus 4.11", hocuspocusService(false), yjsMap);
 await measure("Thalweg", thalwegService, thalwegMap);
 process.exit(0);
