@@ -20,6 +20,9 @@ import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -77,10 +80,22 @@ class DocumentedProgramsIT {
         public static void main(String[] classes) throws ReflectiveOperationException {
             for (String name : classes) {
                 System.out.println(NEXT + name);
-                var main = Class.forName(name).getDeclaredMethod("main", String[].class);
-                main.setAccessible(true);
-                main.invoke(null, (Object) new String[0]);
+                launch(Class.forName(name));
             }
+        }
+
+        /** Calls {@code main} as the command {@code java} does: it need not be static, or have a parameter. */
+        private static void launch(Class<?> program) throws ReflectiveOperationException {
+            Method main = Stream.of(program.getDeclaredMethods()).filter(method -> method.getName().equals("main"))
+                    .findFirst().orElseThrow();
+            main.setAccessible(true);
+            Object instance = null;
+            if (!Modifier.isStatic(main.getModifiers())) {
+                Constructor<?> constructor = program.getDeclaredConstructor();
+                constructor.setAccessible(true);
+                instance = constructor.newInstance();
+            }
+            main.invoke(instance, main.getParameterCount() == 0 ? new Object[0] : new Object[] {new String[0]});
         }
     }
 
@@ -145,12 +160,13 @@ class DocumentedProgramsIT {
     void theFirstProgramsInJavaAndJavaScriptAndOnAPageEditOneDocument() throws IOException {
         // The page may create the document at the same time as another program.
         browser.expect("409.* at .*/documents/.*");
-        compile(DocumentedProgram.in("java"));
+        DocumentedProgram lunch = programOf("java", "java.md");
+        compile(List.of(lunch));
         installModule();
         Files.writeString(folder.resolve("lunch.mjs"), programOf("js", "javascript.md").textFor(server.address()));
         Files.writeString(folder.resolve("lunch.html"), programOf("html", "javascript.md").textFor(server.address()));
-        try (ChildProcess ada = ProcessCommand.java(List.of("-cp", classPath(), "Lunch", "Ada")).folder(folder)
-                .start();
+        try (ChildProcess ada = ProcessCommand.java(List.of("-cp", classPath(), lunch.className(), "Ada"))
+                .folder(folder).start();
                 ChildProcess bob = node("lunch.mjs", "Bob").start();
                 StaticServer host = StaticServer.of(folder)) {
             Page page = browser.visit(host.address("/lunch.html"), new Browser.NewContextOptions());
@@ -172,8 +188,9 @@ class DocumentedProgramsIT {
     void theTokenServerSignsValidTokens() throws Exception {
         int port = ChildProcess.freePort();
         DocumentedProgram tokens = programOf("java", "tokens.md");
-        compile(List.of(new DocumentedProgram(tokens.page(), "java", tokens.text().replace("8080", port + ""))));
-        try (ChildProcess process = ProcessCommand.java(List.of("-cp", classPath(), "Tokens")).start();
+        compile(List.of(new DocumentedProgram(tokens.page(), tokens.number(), "java",
+                tokens.text().replace("8080", port + ""))));
+        try (ChildProcess process = ProcessCommand.java(List.of("-cp", classPath(), tokens.className())).start();
                 HttpClient http = HttpClient.newHttpClient()) {
             process.awaitPort(port);
             String token = http.send(HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/token/plan"))
@@ -224,8 +241,7 @@ class DocumentedProgramsIT {
     }
 
     private ProcessCommand node(String... arguments) {
-        // Node.js 20 has a WebSocket class only with this option.
-        List<String> command = new ArrayList<>(List.of("node", "--no-warnings", "--experimental-websocket"));
+        List<String> command = new ArrayList<>(List.of("node", "--no-warnings"));
         command.addAll(List.of(arguments));
         return ProcessCommand.of(command).folder(folder);
     }

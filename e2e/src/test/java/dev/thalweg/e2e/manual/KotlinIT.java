@@ -68,7 +68,7 @@ class KotlinIT {
                 .filter(entry -> entry.matches(".*(jspecify|slf4j-api|[/\\\\]target[/\\\\]).*"))
                 .collect(Collectors.joining(File.pathSeparator));
         ProcessCommand.of(compiler.toString(), "-J-XX:TieredStopAtLevel=1", "-include-runtime", "-no-reflect",
-                "-jvm-target", "21", "-cp", libraries, "-d", "programs.jar", "Guide.kt", "Details.kt")
+                "-jvm-target", "25", "-cp", libraries, "-d", "programs.jar", "Guide.kt", "Details.kt")
                 .environment(Map.of("JAVA_HOME", System.getProperty("java.home"))).folder(folder)
                 .limit(Duration.ofMinutes(10)).run();
         String path = "programs.jar" + File.pathSeparator + libraries;

@@ -15,15 +15,17 @@ import java.util.stream.Stream;
  * A complete program in the documentation: a fenced block with the word {@code program} after its language.
  *
  * @param page     relative to {@code docs}, such as {@code data/maps.md}
+ * @param number   its position among the page's programs in this language, from 1
  * @param language such as {@code java}
  * @param text     without the fence
  */
-public record DocumentedProgram(String page, String language, String text) {
+public record DocumentedProgram(String page, int number, String language, String text) {
     /** The address of the service in all programs. */
     static final String SERVICE = "http://localhost:7070";
 
     private static final Path DOCS = Path.of(System.getProperty("thalweg.root"), "docs");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)( program)?\n(.*?)^```$");
+    private static final Pattern COMPACT = Pattern.compile("(?m)^void main\\(");
     private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
     private static final Pattern PRINTED = Pattern.compile("(?m)// prints (.+)$");
 
@@ -47,9 +49,11 @@ public record DocumentedProgram(String page, String language, String text) {
         try (Stream<Path> files = Files.walk(docs)) {
             for (Path file : files.filter(DocumentedProgram::isPage).sorted().toList()) {
                 Matcher block = BLOCK.matcher(read(file));
+                String page = docs.relativize(file).toString();
+                int number = 0;
                 while (block.find()) {
                     if (block.group(1).equals(language) && complete == (block.group(2) != null)) {
-                        found.add(new DocumentedProgram(docs.relativize(file).toString(), language, block.group(3)));
+                        found.add(new DocumentedProgram(page, ++number, language, block.group(3)));
                     }
                 }
             }
@@ -69,8 +73,14 @@ public record DocumentedProgram(String page, String language, String text) {
         }
     }
 
-    /** Returns the name of a Java program's class. */
+    /**
+     * Returns the name of a Java program's class, under which it must be saved. A compact source file declares none, and gets
+     * one such as {@code data_maps_2}.
+     */
     public String className() {
+        if (COMPACT.matcher(text).find()) {
+            return page.replaceFirst("\\.md$", "").replaceAll("\\W", "_") + "_" + number;
+        }
         Matcher name = CLASS.matcher(text);
         if (!name.find()) {
             throw new IllegalStateException("a program in " + page + " has no class");
