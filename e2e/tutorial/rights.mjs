@@ -6,7 +6,7 @@ import { ThalwegClient } from "thalweg/app";
 import { backendOptions } from "thalweg/backend";
 import { Comments } from "thalweg/comments";
 import { Suggestions } from "thalweg/suggestions";
-import { configurations, schema } from "./schema.mjs";
+import { configurations, schema } from "./schema.mts";
 
 const url = process.argv[2];
 async function signUp(username) {
