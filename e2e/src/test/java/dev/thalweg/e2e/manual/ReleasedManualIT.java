@@ -98,8 +98,9 @@ class ReleasedManualIT {
         Path packages = Samples.install(sample).resolve("node_modules");
         Path link = Files.createSymbolicLink(manual.resolve(sample).resolve("node_modules"), packages);
         try {
-            assertThat(ProcessCommand.of(packages.resolve(".bin/tsc").toString(), "--noEmit")
-                    .folder(manual.resolve(sample)).run()).isEmpty();
+            // The samples of 0.1.0 have TypeScript 5, which did not check imports such as that of a stylesheet.
+            assertThat(ProcessCommand.of(packages.resolve(".bin/tsc").toString(), "--noEmit",
+                    "--noUncheckedSideEffectImports", "false").folder(manual.resolve(sample)).run()).isEmpty();
         } finally {
             Files.delete(link);
         }
