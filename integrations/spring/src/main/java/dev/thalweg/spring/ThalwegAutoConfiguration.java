@@ -37,8 +37,6 @@ import org.springframework.context.annotation.Import;
  * <li><b>JSON.</b> With Jackson, controllers can accept and return {@code JsonValue}.
  * <li><b>WebFlux.</b> {@code thalweg-spring-boot-starter} would switch an application to Spring MVC, so it refuses to
  * start one that has only WebFlux filters. Use {@code thalweg-spring-boot} there.
- * <li><b>Flyway.</b> {@code thalweg-spring-boot-starter} keeps Spring Boot 3.5 from running Flyway on the application's
- * database, unless the application has the folder {@code db/migration} or any property of {@code spring.flyway}.
  * <li><b>Tests.</b> If the properties of a test name no service, or another test context has their folder, the context
  * gets a service in memory and logs a warning.
  * <li><b>Shutdown.</b> The web server and the executors stop first, and then an embedded service. Beans are destroyed

@@ -12,66 +12,27 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Condition;
-import org.springframework.context.annotation.ConditionContext;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
-import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Health, metrics and hidden secrets, for applications with Actuator. */
 @Configuration(proxyBeanMethods = false)
 public final class ActuatorBeans {
-    private static final String HEALTH_OF_BOOT_3 = "org.springframework.boot.actuate.health.HealthIndicator";
-
     ActuatorBeans() {}
-
-    private static Service.Status status(Service service, Projections projections, RowLinks links) {
-        return service.status().with(projections.problems()).with(links.problems());
-    }
-
-    /* Spring Boot's annotation for this has moved, too. */
-    static final class OnHealthEnabled implements Condition {
-        @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            Environment environment = context.getEnvironment();
-            return environment.getProperty("management.health.thalweg.enabled", Boolean.class,
-                    environment.getProperty("management.health.defaults.enabled", Boolean.class, true));
-        }
-    }
 
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(HealthIndicator.class)
-    @ConditionalOnMissingClass(HEALTH_OF_BOOT_3)
-    @Conditional(OnHealthEnabled.class)
-    static final class HealthOfBoot4 {
+    @ConditionalOnEnabledHealthIndicator("thalweg")
+    static final class Indicator {
         @Bean
         @ConditionalOnMissingBean(name = "thalwegHealthIndicator")
-        HealthIndicator thalwegHealthIndicator(Service service,
-                Projections projections, RowLinks links) {
+        HealthIndicator thalwegHealthIndicator(Service service, Projections projections, RowLinks links) {
             return () -> {
-                Service.Status status = status(service, projections, links);
+                Service.Status status = service.status().with(projections.problems()).with(links.problems());
                 return Health.status(status.code()).withDetails(status.details()).build();
-            };
-        }
-    }
-
-    @Configuration(proxyBeanMethods = false)
-    @ConditionalOnClass(name = HEALTH_OF_BOOT_3)
-    @Conditional(OnHealthEnabled.class)
-    static final class HealthOfBoot3 {
-        @Bean
-        @ConditionalOnMissingBean(name = "thalwegHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator thalwegHealthIndicator(Service service,
-                Projections projections, RowLinks links) {
-            return () -> {
-                Service.Status status = status(service, projections, links);
-                return org.springframework.boot.actuate.health.Health.status(status.code())
-                        .withDetails(status.details()).build();
             };
         }
     }

@@ -33,8 +33,8 @@ import org.springframework.web.filter.CorsFilter;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * The filter chain of the MCP endpoint and of its metadata (RFC 9728), which Spring Security 6 cannot serve. All addresses
- * come from the properties and none from a request, so they are also right behind a proxy.
+ * The filter chain of the MCP endpoint and of its metadata (RFC 9728). Unlike in Spring Security's own metadata, all
+ * addresses come from the properties and none from a request, so they are also right behind a proxy.
  */
 final class McpLogin {
     private static final String METADATA = "/.well-known/oauth-protected-resource";
@@ -74,7 +74,7 @@ final class McpLogin {
         origins.setExposedHeaders(List.of(HttpHeaders.WWW_AUTHENTICATE, "Mcp-Session-Id"));
     }
 
-    SecurityFilterChain chain(ApplicationContext context) throws Exception {
+    SecurityFilterChain chain(ApplicationContext context) {
         McpTokens tokens = new McpTokens(settings, context);
         return context.getBean(HttpSecurity.class).securityMatcher(new OrRequestMatcher(endpoint, withSlash, metadata))
                 .cors(cors -> cors.disable())

@@ -41,8 +41,7 @@ public final class McpLoginAutoConfiguration {
             }
             if (!LIBRARIES.stream().allMatch(name -> ClassUtils.isPresent(name, context.getClassLoader()))) {
                 throw new SetupException("thalweg.mcp.url needs Spring Security's resource server.",
-                        "Add spring-boot-starter-security-oauth2-resource-server, or with Spring Boot 3"
-                                + " spring-boot-starter-oauth2-resource-server.");
+                        "Add spring-boot-starter-security-oauth2-resource-server.");
             }
             return true;
         }
@@ -50,7 +49,7 @@ public final class McpLoginAutoConfiguration {
 
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
-    SecurityFilterChain thalwegMcpLogin(ThalwegProperties properties, ApplicationContext context) throws Exception {
+    SecurityFilterChain thalwegMcpLogin(ThalwegProperties properties, ApplicationContext context) {
         if (context.getBeanNamesForType(SecurityFilterChain.class).length < 2) {
             throw new SetupException("With thalweg.mcp.url, only the MCP endpoint would require a login.",
                     "Declare a SecurityFilterChain bean for your pages.");

@@ -57,6 +57,8 @@ final class McpTokens implements AuthenticationManager {
                 .getIfAvailable(JwtAuthenticationConverter::new);
     }
 
+    // Spring Security's builder accepts no RestClient.
+    @SuppressWarnings("removal")
     private static JwtDecoder discover(String issuer) {
         var requests = new SimpleClientHttpRequestFactory();
         requests.setConnectTimeout(PROVIDER_TIMEOUT);

@@ -35,7 +35,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.util.ClassUtils;
 
 /** The service, and the beans that use it. */
 @Configuration(proxyBeanMethods = false)
@@ -50,16 +49,7 @@ public final class ServiceBeans {
         }
     }
 
-    /* The reactive contexts are in other packages in Spring Boot 3 and 4. */
-    static final class OnReactive implements Condition {
-        @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return ClassUtils.getAllInterfacesAsSet(context.getResourceLoader()).stream()
-                    .anyMatch(type -> type.getSimpleName().endsWith("ReactiveWebApplicationContext"));
-        }
-    }
-
-    /* Spring Boot 4 finds the module for Jackson 3 by itself. */
+    /* For applications with spring-boot-jackson2. Spring Boot finds the module for Jackson 3 by itself. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "com.fasterxml.jackson.databind.Module")
     static final class Jackson2 {
@@ -72,7 +62,7 @@ public final class ServiceBeans {
 
     /* No error, because such an application can use the client and the service with a token endpoint of its own. */
     @Configuration(proxyBeanMethods = false)
-    @Conditional(OnReactive.class)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
     @Lazy(false)
     static final class WebFlux {
         WebFlux() {

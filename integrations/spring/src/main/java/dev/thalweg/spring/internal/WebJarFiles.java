@@ -43,7 +43,7 @@ final class WebJarFiles implements WebMvcConfigurer {
         }
     }
 
-    /** Spring 7 takes the first coding that the request names, which in browsers is gzip. */
+    /** Spring takes the first coding that the request names, which in browsers is gzip. */
     private static final class BrotliFirst extends EncodedResourceResolver {
         private final EncodedResourceResolver brotli = new EncodedResourceResolver();
 

@@ -20,9 +20,10 @@ class ArtifactsTest {
         String passedOn = "/project/dependencies/dependency[not(optional or scope='test' or scope='provided')]";
 
         assertThat(read("spring", passedOn + "/artifactId")).containsExactly("thalweg-jvm", "thalweg-embedded",
-                "thalweg-jackson", "spring-boot-autoconfigure", "spring-security-core", "slf4j-api");
+                "nimbus-jose-jwt", "sqlite-jdbc", "jackson-databind", "thalweg-jackson", "spring-boot-autoconfigure",
+                "spring-security-core", "slf4j-api");
         assertThat(read("spring-starter", passedOn + "/artifactId")).contains("thalweg-spring-boot",
-                "spring-boot-starter-web", "spring-boot-starter-security", "HikariCP", "flyway-database-postgresql");
+                "spring-boot-starter-webmvc", "spring-boot-starter-security", "HikariCP", "flyway-database-postgresql");
     }
 
     @Test
@@ -33,10 +34,9 @@ class ArtifactsTest {
     }
 
     @Test
-    void theStarterRegistersTheChecksOfItsDependencies() {
+    void theStarterRegistersTheCheckOfItsDependencies() {
         Path files = ROOT.resolve("spring-starter/src/main/resources/META-INF");
 
-        assertThat(files.resolve("spring.factories")).content().contains(UnusedFlyway.class.getName());
         assertThat(files.resolve("spring/" + AutoConfiguration.class.getName() + ".imports")).content()
                 .contains(WebFluxCheck.class.getName());
     }

@@ -220,7 +220,7 @@ class LogoutsTest {
         return new SpringApplicationBuilder(Shop.class)
                 .properties("spring.config.name=none", "spring.main.banner-mode=off", "logging.level.root=error",
                         "server.address=127.0.0.1", "server.port=0", "server.shutdown=immediate",
-                        "spring.autoconfigure.exclude=org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+                        "spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
                         "thalweg.tenant=acme");
     }
 

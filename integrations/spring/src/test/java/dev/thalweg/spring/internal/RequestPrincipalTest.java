@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.autoconfigure.security.servlet.SecurityAutoConfiguration;
+import org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
@@ -48,7 +48,7 @@ class RequestPrincipalTest {
 
     @Test
     void itNeverCountsWithTheFiltersOfSpringSecurity() {
-        runner.withConfiguration(AutoConfigurations.of(SecurityAutoConfiguration.class))
+        runner.withConfiguration(AutoConfigurations.of(ServletWebSecurityAutoConfiguration.class))
                 .run(context -> assertThat(userOrStatus(context, () -> "ada")).isEqualTo(401));
     }
 

@@ -25,12 +25,12 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.actuate.health.Health;
-import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
@@ -158,18 +158,6 @@ class SetupTest {
             assertThatExceptionOfType(SetupException.class).isThrownBy(() -> LocalService.isClustered(cluster, without))
                     .withMessageContaining("Add dev.thalweg:thalweg-service-cluster");
         }
-    }
-
-    @Test
-    void anOldNettyNamesTheVersionOfThisBuild() throws Exception {
-        String property = "<netty.version>" + LocalService.NETTY + "</netty.version>";
-
-        assertThatExceptionOfType(SetupException.class)
-                .isThrownBy(
-                        () -> LocalService.requireNetty(new FilteredClassLoader("io.netty.channel.IoHandlerFactory")))
-                .withMessageContaining(property);
-        assertThat(Files.readString(ROOT.resolve("pom.xml"))).contains(property);
-        assertThat(Files.readString(ROOT.resolve("docs/spring-boot.md"))).contains(property);
     }
 
     @Test

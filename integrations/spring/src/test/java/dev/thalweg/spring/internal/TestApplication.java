@@ -24,8 +24,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
-import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -68,18 +66,6 @@ class TestApplication {
             throw new IllegalStateException("the listener of the test fails");
         }
         events.add(event);
-    }
-
-    /** These tests run on Spring Boot 3, although their class path has one module of Spring Boot 4. */
-    static final class WithoutBoot4 implements AutoConfigurationImportFilter {
-        @Override
-        public boolean[] match(String[] names, AutoConfigurationMetadata metadata) {
-            boolean[] matches = new boolean[names.length];
-            for (int i = 0; i < names.length; i++) {
-                matches[i] = names[i] == null || !names[i].startsWith("org.springframework.boot.health.");
-            }
-            return matches;
-        }
     }
 
     static HttpRequest.Builder request(int port, String path) {

@@ -43,8 +43,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
  * An application whose hook does what services commonly do: an audit entry in a transaction of its own, a lock with a
- * check, a total over all rows, renumbering, and an event for a listener. It uses only the API of release 44f21930, and
- * no class that differs between Spring Boot 3 and 4.
+ * check, a total over all rows, renumbering, and an event for a listener. It uses only the API of release 44f21930.
  */
 @EnableAutoConfiguration
 @Import({TestClients.class, Orders.Audit.class, Orders.Sales.class, Orders.Shop.class})

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -239,13 +239,8 @@ abstract class JpaLinkTest {
             save(ada, form -> form.pets().get(1).set("name", "Mia"));
             var deferred = Edits.deferral(ada);
             ada.edit(form -> form.pets().get(0).set("name", "Lea"));
-            if (server == null) {
-                // Hibernate 6 has no NOWAIT for H2.
-                soon().until(this::waitsForLock);
-            } else {
-                soon().failFast(this::waitsForLock).until(deferred::isDone);
-                statement.execute("update owner set unmapped = 'job' where id = " + key);
-            }
+            soon().failFast(this::waitsForLock).until(deferred::isDone);
+            statement.execute("update owner set unmapped = 'job' where id = " + key);
             job.commit();
         }
         result(ada.synced());

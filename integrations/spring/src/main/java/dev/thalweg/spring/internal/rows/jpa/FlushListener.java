@@ -15,7 +15,7 @@ import org.hibernate.event.spi.PreUpdateEvent;
 import org.hibernate.event.spi.PreUpdateEventListener;
 
 /** Tells the {@link WriteLocks} of the current thread what Hibernate writes. Other threads are not affected. */
-/* Hibernate has no such listeners for a single session. The signature of an event's getSession differs in Hibernate 7. */
+/* Hibernate has no such listeners for a single session. */
 final class FlushListener
         implements PreUpdateEventListener, PreCollectionUpdateEventListener, PostCollectionUpdateEventListener {
     private static final Set<SessionFactoryImplementor> FACTORIES = Collections.newSetFromMap(new WeakHashMap<>());

@@ -45,7 +45,7 @@ final class LoadedElements {
                         || elementType(persister) instanceof ComponentType);
     }
 
-    // Hibernate 6 and 7 have no other way from a collection to the type with which LoadedStates compares columns.
+    // Hibernate has no other way from a collection to the type with which LoadedStates compares columns.
     @SuppressWarnings("removal")
     private static Type elementType(CollectionPersister persister) {
         return persister.getElementType();
