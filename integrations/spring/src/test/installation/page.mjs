@@ -6,7 +6,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { SharedMap, ThalwegClient } from "thalweg";
 import { backendOptions } from "thalweg/backend";
 import { openText } from "thalweg/local";
-import { WebSocket } from "ws";
 
 const [application, dish, stored] = process.argv.slice(2);
 const base = `${application}/thalweg`;
@@ -14,10 +13,7 @@ const schema = { initialObjects: { root: SharedMap } };
 const login = { Authorization: `Basic ${btoa("ada:secret")}` };
 
 await assert.rejects(backendOptions(base), { status: 401 });
-const options = {
-    ...(await backendOptions(base, { fetch: (url, init) => fetch(url, { ...init, headers: { ...init.headers, ...login } }) })),
-    webSocket: WebSocket,
-};
+const options = await backendOptions(base, { fetch: (url, init) => fetch(url, { ...init, headers: { ...init.headers, ...login } }) });
 const client = new ThalwegClient(options);
 await assert.rejects(client.open("dinner", schema), { status: 403, retryable: false });
 
