@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -121,10 +122,8 @@ public final class Polls {
         String subject = tenantId + "/" + prefix + "*";
         try {
             forms.stream().filter(OpenForm::isUnreadable).forEach(this::refreshSoon);
-            List<OpenForm> readable = forms.stream().filter(form -> !form.isUnreadable()).toList();
-            for (int start = 0; start < readable.size(); start += MAX_KEYS) {
-                compare(readable.subList(start, Math.min(readable.size(), start + MAX_KEYS)));
-            }
+            forms.stream().filter(form -> !form.isUnreadable()).gather(Gatherers.windowFixed(MAX_KEYS))
+                    .forEach(this::compare);
             problems.clear(subject);
         } catch (RuntimeException e) {
             var unused = problems.report(subject, e);
