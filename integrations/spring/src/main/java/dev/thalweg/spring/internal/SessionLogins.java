@@ -51,7 +51,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class SessionLogins extends OncePerRequestFilter
         implements DocumentTokens.Logins, ApplicationListener<LogoutSuccessEvent>, Ordered {
     private static final String PREFIX = "thalweg.login.";
-    private static final ThreadLocal<@Nullable WatchedRequest> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<WatchedRequest> CURRENT = ScopedValue.newInstance();
 
     private final ThalwegProperties properties;
     private final Supplier<DocumentTokens> tokens;
@@ -69,11 +69,9 @@ final class SessionLogins extends OncePerRequestFilter
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         WatchedRequest watched = new WatchedRequest(request);
-        CURRENT.set(watched);
         try {
-            chain.doFilter(watched, response);
+            ScopedFilters.proceed(ScopedValue.where(CURRENT, watched), chain, watched, response);
         } finally {
-            CURRENT.remove();
             if (!watched.seen.isEmpty()) {
                 Map<String, String> gone = new HashMap<>(watched.seen);
                 gone.keySet().removeAll(loginsIn(request.getSession(false)).keySet());
@@ -84,9 +82,12 @@ final class SessionLogins extends OncePerRequestFilter
 
     @Override
     public @Nullable LoginId of(Grant grant) throws Refusal {
+        if (!CURRENT.isBound()) {
+            return null;
+        }
         WatchedRequest request = CURRENT.get();
-        HttpSession session = request == null ? null : request.getSession(false);
-        if (request == null || !request.hadSession) {
+        HttpSession session = request.getSession(false);
+        if (!request.hadSession) {
             return null;
         }
         StoredLogin stored = request.stored;
@@ -127,12 +128,11 @@ final class SessionLogins extends OncePerRequestFilter
 
     @Override
     public void onApplicationEvent(LogoutSuccessEvent event) {
-        WatchedRequest request = CURRENT.get();
-        HttpSession session = request == null ? null : request.getSession(false);
+        HttpSession session = CURRENT.isBound() ? CURRENT.get().getSession(false) : null;
         // An application can keep the session at a logout.
-        if (request != null && session != null) {
+        if (session != null) {
             loginsIn(session).keySet().forEach(id -> session.removeAttribute(PREFIX + id));
-            StoredLogin.end(request, session);
+            StoredLogin.end(CURRENT.get(), session);
         }
         if (event.getAuthentication() instanceof RememberMeAuthenticationToken remembered) {
             reportAllSessions(remembered);

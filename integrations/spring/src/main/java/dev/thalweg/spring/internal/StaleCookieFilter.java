@@ -34,7 +34,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class StaleCookieFilter extends OncePerRequestFilter implements ApplicationListener<LogoutSuccessEvent>, Ordered {
     /** After Spring Session's filter and before Spring Security's. As a listener, it precedes those of the application. */
     static final int ORDER = HIGHEST_PRECEDENCE + 60;
-    private static final ThreadLocal<@Nullable HttpServletRequest> CURRENT = new ThreadLocal<>();
+    private static final ScopedValue<HttpServletRequest> CURRENT = ScopedValue.newInstance();
 
     private final String path;
     private final BiConsumer<Revocation.Target, Postponement.Store> later;
@@ -51,21 +51,23 @@ final class StaleCookieFilter extends OncePerRequestFilter implements Applicatio
             throws IOException, ServletException {
         String uri = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String failed ? failed
                 : request.getRequestURI();
-        CURRENT.set(request);
+        HttpServletRequest visible = uri.startsWith(request.getContextPath() + path + "/")
+                ? new WithoutStaleCookies(request) : request;
         try {
-            chain.doFilter(uri.startsWith(request.getContextPath() + path + "/") ? new WithoutStaleCookies(request)
-                    : request, response);
+            ScopedFilters.proceed(ScopedValue.where(CURRENT, request), chain, visible, response);
         } finally {
-            CURRENT.remove();
             Postponement.end().forEach(later);
         }
     }
 
     @Override
     public void onApplicationEvent(LogoutSuccessEvent event) {
+        if (!CURRENT.isBound()) {
+            return;
+        }
         HttpServletRequest request = CURRENT.get();
-        String session = request == null ? null : request.getRequestedSessionId();
-        if (request != null && session != null && request.getCookies() != null) {
+        String session = request.getRequestedSessionId();
+        if (session != null && request.getCookies() != null) {
             Set<String> cookies = Stream.of(request.getCookies()).map(StaleCookieFilter::text)
                     .collect(Collectors.toSet());
             stale.put(session, cookies);

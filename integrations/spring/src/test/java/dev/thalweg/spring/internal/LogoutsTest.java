@@ -45,6 +45,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
+import org.springframework.security.authentication.RememberMeAuthenticationToken;
 import org.springframework.security.authentication.event.LogoutSuccessEvent;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
@@ -124,6 +125,12 @@ class LogoutsTest {
         @PostMapping("/invalidate")
         void invalidate(HttpServletRequest request) {
             request.getSession().invalidate();
+        }
+
+        @PostMapping("/invalidate-and-fail")
+        void invalidateAndFail(HttpServletRequest request) throws IOException {
+            request.getSession().invalidate();
+            throw new IOException("the controller of the test fails");
         }
 
         @PostMapping("/new-id")
@@ -276,6 +283,27 @@ class LogoutsTest {
         assertThat(laptop.askForToken().statusCode()).isEqualTo(401);
         assertThat(phone.opens(other)).isTrue();
         assertThat(laptop.opens(laptop.logIn().token())).as("after the next login").isTrue();
+    }
+
+    @Test
+    void aRequestThatFailsStillEndsTheTokensOfItsEndedSession() throws Exception {
+        Device laptop = new Device(shop).logIn();
+        String token = laptop.token();
+
+        assertThat(laptop.post("/invalidate-and-fail", "").statusCode()).isEqualTo(500);
+
+        laptop.awaitRevoked(token);
+    }
+
+    @Test
+    void aLogoutEventOutsideOfARequestEndsTheTokensOfARememberedUser() throws Exception {
+        Device laptop = new Device(shop).logIn();
+        String token = laptop.token();
+
+        shop.publishEvent(new LogoutSuccessEvent(new RememberMeAuthenticationToken("key", "ada", List.of())));
+
+        laptop.awaitRevoked(token);
+        await().until(() -> laptop.opens(laptop.token()));
     }
 
     @Test
