@@ -213,7 +213,7 @@ final class ForwardedRequest implements ForwardedChannel.Client {
         }
         for (long size = Long.parseLong(line(), 16); size > 0; size = Long.parseLong(line(), 16)) {
             copy(size, to);
-            var unused = line();
+            var _ = line();
         }
     }
 

@@ -59,7 +59,7 @@ final class LoginRevoker implements SmartLifecycle, AutoCloseable {
             }
         };
         // Revoking all tokens of a user blocks, as does a remote service, which must not delay other logouts.
-        var unused = timer.schedule(() -> Thread.ofVirtual().name("thalweg-logout").start(attempt), DELAY.toMillis(),
+        var _ = timer.schedule(() -> Thread.ofVirtual().name("thalweg-logout").start(attempt), DELAY.toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 

@@ -177,7 +177,7 @@ final class SessionLogins extends OncePerRequestFilter
                     logins.put(name.substring(PREFIX.length()), owner);
                 }
             }
-            return logins;
+            return Map.copyOf(logins);
         } catch (IllegalStateException invalidated) {
             return Map.of();
         }

@@ -86,8 +86,8 @@ public final class VisitBenchmark {
         sql.execute("analyze");
         // The first of these creates the documents.
         for (int i = 0; i < WARM_UPS; i++) {
-            Cost unusedPlain = plain();
-            Cost unusedLinked = linked();
+            Cost _ = plain();
+            Cost _ = linked();
         }
         Cost plain = plain();
         Cost linked = linked();

@@ -67,7 +67,7 @@ final class DocumentChecks {
     /* A user with a token for a document could read all this there. */
     private Result ask(Source source) throws Refusal {
         try {
-            var unused = application.tokens().decide(login, tenantId, source.storedId());
+            var _ = application.tokens().decide(login, tenantId, source.storedId());
             return pages.computeIfAbsent(source.documentId(), id -> application.pages().apply(tenantId, id))
                     .<Result>map(Visible::new).orElse(Hidden.WITHOUT_PAGE);
         } catch (Refusal refusal) {

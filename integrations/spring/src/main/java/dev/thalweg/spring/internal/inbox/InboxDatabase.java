@@ -83,7 +83,7 @@ final class InboxDatabase implements AutoCloseable {
 
     /* A user without the right to create tables cannot run "create table if not exists" either. */
     void createTable() {
-        String product = run(unused -> Objects.requireNonNull(jdbc.execute(
+        String product = run(_ -> Objects.requireNonNull(jdbc.execute(
                 (ConnectionCallback<String>) connection -> connection.getMetaData().getDatabaseProductName())));
         String table = TABLE + switch (product) {
             case "MariaDB" -> MARIADB_OPTIONS;

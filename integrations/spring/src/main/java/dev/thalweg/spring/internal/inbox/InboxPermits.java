@@ -99,7 +99,7 @@ final class InboxPermits {
         /** Returns a result like {@link CompletableFuture#join}. If it comes too late, its work continues. */
         <T> T join(CompletableFuture<T> result) {
             CountDownLatch done = new CountDownLatch(1);
-            var unused = result.whenComplete((value, failure) -> done.countDown());
+            var _ = result.whenComplete((value, failure) -> done.countDown());
             if (isRequest && !timed(nanos -> done.await(nanos, TimeUnit.NANOSECONDS))) {
                 throw new Busy();
             }

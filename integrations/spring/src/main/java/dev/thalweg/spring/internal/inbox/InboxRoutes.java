@@ -84,7 +84,7 @@ record InboxRoutes(InboxTable background, RunningInbox.Readers readers, FailureL
         if (upTo != null && upTo.matches("[0-9]{1,18}")) {
             // The user has not seen the rows of a document whose check fails.
             List<Row> rows = table.latest(user, true);
-            var unused = reader.groups(rows, InboxTable.WINDOW);
+            var _ = reader.groups(rows, InboxTable.WINDOW);
             table.markReadUpTo(user, Long.parseLong(upTo), reader.hidden(rows, DocumentChecks.Hidden.FAILED));
         } else if (upTo == null && ids.size() <= InboxTable.WINDOW
                 && ids.stream().allMatch(EVENT_ID.asMatchPredicate())) {

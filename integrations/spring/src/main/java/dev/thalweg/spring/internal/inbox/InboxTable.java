@@ -74,7 +74,7 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
             return;
         }
         try {
-            int unused = database.run(caller, sql -> of(sql, user, """
+            int _ = database.run(caller, sql -> of(sql, user, """
                     insert into thalweg_inbox (tenant_id, user_id, event_id, document_id, internal, thread_id,
                       comment_id, reason, received, unread, remind_at, claimed)
                     values (:tenant, :user, :event, :document, :internal, :thread, :comment, :reason, :received, true,
@@ -105,7 +105,7 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
 
     private void deleteWhere(String tenantId, Subject subject, String condition, Map<String, ?> values) {
         if (subject.fits()) {
-            int unused = database.run(caller, sql -> sql.sql("delete from thalweg_inbox where tenant_id = :tenant"
+            int _ = database.run(caller, sql -> sql.sql("delete from thalweg_inbox where tenant_id = :tenant"
                     + " and document_id = :document and internal = :internal and thread_id = :thread and " + condition)
                     .param("tenant", tenantId).params(parameters(subject)).params(values).update());
         }
@@ -114,7 +114,7 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     /** Deletes the rows of all users about a document. A shared one takes its internal one along. */
     void deleteDocument(String tenantId, Source source) {
         if (isStorable(source.documentId())) {
-            int unused = database.run(caller,
+            int _ = database.run(caller,
                     sql -> sql.sql("delete from thalweg_inbox where tenant_id = ? and document_id = ?"
                             + (source.internal() ? " and internal = true" : "")).params(tenantId, source.documentId())
                             .update());
@@ -129,7 +129,7 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     }
 
     void deleteBefore(long time) {
-        int unused = database.run(caller,
+        int _ = database.run(caller,
                 sql -> sql.sql("delete from thalweg_inbox where received < ?").param(time).update());
     }
 
@@ -175,7 +175,7 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
             boolean first = claims.test("claimed = false and remind_at <= :now");
             boolean repeated = claims.test("claimed = true and remind_at <= :now");
             if (first) {
-                boolean unused = claims.test("claimed = false and remind_at is not null");
+                boolean _ = claims.test("claimed = false and remind_at is not null");
             }
             return first || repeated;
         });
@@ -209,7 +209,7 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     }
 
     private void update(User user, String statement, Map<String, ?> values) {
-        int unused = database.run(caller, sql -> of(sql, user, statement).params(values).update());
+        int _ = database.run(caller, sql -> of(sql, user, statement).params(values).update());
     }
 
     private static JdbcClient.StatementSpec of(JdbcClient sql, User user, String statement) {

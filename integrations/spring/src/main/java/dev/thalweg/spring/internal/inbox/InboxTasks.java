@@ -40,11 +40,11 @@ final class InboxTasks {
         ScheduledExecutorService started = Executors
                 .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("thalweg-inbox").daemon().factory());
         timer = started;
-        var unused = started.scheduleWithFixedDelay(() -> attempt("delete old notifications", this::expire), 1,
+        var _ = started.scheduleWithFixedDelay(() -> attempt("delete old notifications", this::expire), 1,
                 Duration.ofDays(1).toMinutes(), TimeUnit.MINUTES);
         if (sender != null) {
             long millis = Math.clamp(sender.settings().delay().toMillis() / 4, 1000, 60_000);
-            var unusedReminders = started.scheduleWithFixedDelay(() -> attempt("find due reminders", this::remind),
+            var _ = started.scheduleWithFixedDelay(() -> attempt("find due reminders", this::remind),
                     millis, millis, TimeUnit.MILLISECONDS);
         }
     }
@@ -57,7 +57,7 @@ final class InboxTasks {
             long end = System.nanoTime() + SENDING.toNanos();
             stopping.shutdown();
             try {
-                boolean unused = stopping.awaitTermination(SENDING.toNanos(), TimeUnit.NANOSECONDS);
+                boolean _ = stopping.awaitTermination(SENDING.toNanos(), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -34,8 +34,8 @@ record LinkErasure(ManagedStore store, Refresher refresher, Polls polls) {
                     prefix)) {
                 for (DocumentKey document : page) {
                     try {
-                        var unused = refresher.removeUnlinked(polls.form(document), texts);
-                        var unusedResult = Refresher.waitFor(client.eraseHistory(document.documentId()));
+                        var _ = refresher.removeUnlinked(polls.form(document), texts);
+                        var _ = Refresher.waitFor(client.eraseHistory(document.documentId()));
                         documents++;
                     } catch (ServiceException e) {
                         if (e.failure().code() != 404 && ++failures <= MAX_NAMED) {

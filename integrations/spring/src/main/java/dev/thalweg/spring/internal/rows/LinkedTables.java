@@ -127,7 +127,7 @@ public final class LinkedTables {
     /** Creates the table of keys if it is missing. If the database is unavailable, the first use does so. */
     void setUp(String tenantId) {
         try {
-            boolean unused = transactions.read(tenantId, () -> true);
+            boolean _ = transactions.read(tenantId, () -> true);
         } catch (RuntimeException e) {
             if (!Failures.isTransient(e)) {
                 throw e;
@@ -182,7 +182,7 @@ public final class LinkedTables {
 
     public void deleteKeys(DocumentKey document) {
         if (hasLists()) {
-            int unused = transactions.read(document.tenantId(), () -> RowKeys.delete(transactions.sql, document));
+            int _ = transactions.read(document.tenantId(), () -> RowKeys.delete(transactions.sql, document));
         }
     }
 

@@ -132,7 +132,7 @@ public final class LinkedTree {
             return conflicts;
         }
         try {
-            Object unused = in(container).root().value();
+            Object _ = in(container).root().value();
             return List.of();
         } catch (RuntimeException e) {
             // Its message can have a user's value.

@@ -159,7 +159,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
     /* A customizer can also enable tenants, without a TenantResolver. */
     private static boolean hasTenants(EmbeddedService service) {
         try {
-            var unused = service.tenants();
+            var _ = service.tenants();
             return true;
         } catch (IllegalStateException onlyOne) {
             return false;

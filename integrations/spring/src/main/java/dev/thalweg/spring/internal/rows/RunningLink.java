@@ -104,7 +104,7 @@ public final class RunningLink implements LinkDefinition.Running {
     /* The service's own refusal would count as temporary, like all its failures. A missing row is reported as such. */
     private void requireValidId(DocumentKey document) {
         try {
-            String unused = DocumentStorage.idFor(document.documentId());
+            String _ = DocumentStorage.idFor(document.documentId());
         } catch (ProtocolException e) {
             if (tables.hasKey(document) && !tables.load(List.of(document)).isEmpty()) {
                 throw new IllegalArgumentException("Keys of any characters need RowLink.encodeKeys and documentId",
@@ -146,7 +146,7 @@ public final class RunningLink implements LinkDefinition.Running {
             refresher.refresh(polls.form(document), false);
             problems.clear(document);
         } catch (RuntimeException e) {
-            var unused = problems.report(document, e);
+            var _ = problems.report(document, e);
         }
     }
 

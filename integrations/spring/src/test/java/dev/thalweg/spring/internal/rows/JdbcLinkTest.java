@@ -322,7 +322,7 @@ class JdbcLinkTest {
                                     new Random(1).longs(100_000).boxed().toList().toString(), "", List.of()))))
                             .close();
                     north.setQuota(TenantQuota.DEFAULT.withBytes(100_000));
-                    var unused = north.usage();
+                    var _ = north.usage();
                     var deferred = deferral(form);
                     form.edit(set("city", "A longer name"));
                     assertThat(result(deferred).reason()).contains("quota");

@@ -235,7 +235,7 @@ class RemovedMarkupTest {
             stop();
             start(folder);
             open(lastKey).close();
-            var unused = result(user.restore("article-" + lastKey, point));
+            var _ = result(user.restore("article-" + lastKey, point));
         }
         assertThat(column(lastKey)).startsWith("<p>For <span class=price>ten</span> euros</p><p class=end>Buy");
     }
@@ -261,7 +261,7 @@ class RemovedMarkupTest {
     }
 
     private static void undo(SharedDocument<Page> document) {
-        var unused = document.undo();
+        var _ = document.undo();
         result(document.synced());
     }
 
@@ -286,10 +286,10 @@ class RemovedMarkupTest {
         try (var ada = create(PAGE)) {
             save(ada, page -> page.body().insertText(2, "l"));
         }
-        var unusedPoint = deleteHeading();
+        var _ = deleteHeading();
         assertThat(isStored(lastKey)).isTrue();
         assertThat(isStored(lastKey - 1)).isFalse();
-        var unused = result(application.getBean(ThalwegClient.class).eraseHistory("article-" + lastKey));
+        var _ = result(application.getBean(ThalwegClient.class).eraseHistory("article-" + lastKey));
         assertThat(isStored(lastKey)).isFalse();
     }
 }

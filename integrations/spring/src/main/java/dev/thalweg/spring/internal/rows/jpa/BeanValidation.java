@@ -66,7 +66,7 @@ public final class BeanValidation {
     /* Spring MVC also creates its validator if only the API is on the class path. */
     private static boolean hasProvider(Validator candidate) {
         try {
-            var unused = candidate.getConstraintsForClass(Object.class);
+            var _ = candidate.getConstraintsForClass(Object.class);
             return true;
         } catch (IllegalStateException e) {
             return false;

@@ -117,7 +117,7 @@ final class EntityLocks {
         String sql = "select 1 from " + key.table + " t where t." + key.column + " in ("
                 + String.join(", ", Collections.nCopies(keys.size(), "?")) + ") " + clause
                 + (kind == Kind.ROOT || kind == Kind.UPDATE ? "" : " nowait");
-        boolean unused = SessionSql.run(session, sql, key.type, keys, statement -> {
+        boolean _ = SessionSql.run(session, sql, key.type, keys, statement -> {
             if (kind == Kind.ROOT) {
                 statement.setQueryTimeout(WAIT_SECONDS);
             }

@@ -196,7 +196,7 @@ final class EntityMapping {
         if (column.isSet) {
             values = elementType(attribute, path);
             owningSide.ifPresent(name -> {
-                Type<?> unused = elementType(attribute((ManagedType<?>) values, name, path), path);
+                Type<?> _ = elementType(attribute((ManagedType<?>) values, name, path), path);
                 owningSides.put(column, name);
             });
         } else if (attribute instanceof SingularAttribute<?, ?> single) {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -461,8 +462,8 @@ public final class JpaStore implements RowStore {
         String name = mapping.owningSides.get(cell.column());
         if (name != null) {
             EntityMapping.Keyed target = Objects.requireNonNull(mapping.references.get(cell.column()));
-            Function<Object, Stream<Collection<Object>>> owning = key -> Stream.ofNullable(find(target, key))
-                    .map(owner -> collection(owner, name));
+            Function<Object, Stream<Collection<Object>>> owning = key -> Optional.ofNullable(find(target, key))
+                    .map(owner -> collection(owner, name)).stream();
             change.removed().stream().flatMap(owning).forEach(elements -> remove(elements, entity));
             change.added().stream().flatMap(owning).forEach(elements -> elements.add(entity));
         }

@@ -4,12 +4,11 @@ import dev.thalweg.spring.internal.rows.jpa.LoadedStates.Embedded;
 import dev.thalweg.spring.internal.rows.model.ValueSets;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.FlushModeType;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.metamodel.mapping.PluralAttributeMapping;
@@ -67,12 +66,12 @@ final class LoadedElements {
 
     /* An embeddable need not have equals. */
     private boolean areEqual(ComponentType type, List<Object[]> stored) {
-        Set<Object[]> unmatched = new LinkedHashSet<>(stored);
+        Collection<Object[]> unmatched = new ArrayDeque<>(stored);
         return loaded.stream().allMatch(element -> take(LoadedStates.columns("e", type, element), unmatched))
                 && unmatched.isEmpty();
     }
 
-    private boolean take(List<Embedded> columns, Set<Object[]> rows) {
+    private boolean take(List<Embedded> columns, Collection<Object[]> rows) {
         for (Iterator<Object[]> each = rows.iterator(); each.hasNext();) {
             if (!LoadedStates.differ(columns, each.next(), session)) {
                 each.remove();

@@ -303,7 +303,7 @@ public final class Merge {
                 }
             }
         }
-        Object unused = written.table.record(written, Row::key);
+        Object _ = written.table.record(written, Row::key);
     }
 
     public static Rejected cannotSet(Difference.Cell cell) {

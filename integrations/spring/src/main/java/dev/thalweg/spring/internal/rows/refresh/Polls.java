@@ -126,7 +126,7 @@ public final class Polls {
                     .forEach(this::compare);
             problems.clear(subject);
         } catch (RuntimeException e) {
-            var unused = problems.report(subject, e);
+            var _ = problems.report(subject, e);
         } finally {
             busyTenants.remove(tenantId);
         }

@@ -330,13 +330,13 @@ public final class Refresher {
             });
             if (draft.isDirty()) {
                 // A tenant with a full quota must not occupy the threads that all share.
-                Subscription unused = draft.onDeferredEdit(deferred -> {
+                Subscription _ = draft.onDeferredEdit(deferred -> {
                     if (deferred != null) {
                         deferred.discard();
                     }
                 });
                 // The merge fails with the same reason, which would otherwise be logged for each token of a deployment.
-                Subscription unusedRejections = draft.onRejectedEdit(rejected -> {});
+                Subscription _ = draft.onRejectedEdit(rejected -> {});
                 waitFor(draft.mergeIfUnchanged());
             }
             log(Level.INFO, document, changes, "gets a new form from its row");

@@ -184,7 +184,7 @@ public final class HtmlText implements TextFormat {
         // Kept markup lacks the space that a user has just typed. It is no difference if the export lacks it, too.
         String export = value.contains("white-space") ? "" : format.export(text.collaborative());
         // The edits that would lose these are rejected.
-        var unusedOmissions = export.contains(PRESERVE_SPACE)
+        var _ = export.contains(PRESERVE_SPACE)
                 ? format.set(text.collaborative(), export.replace(PRESERVE_SPACE, "style=\""), value)
                 : format.set(text.collaborative(), value);
     }

@@ -212,7 +212,7 @@ public final class MarkupHistories {
             if (isLoaded.getAsBoolean()) {
                 files.edit(
                         map -> histories.forEach((text, history) -> update(map, text, history, state.removals(text))));
-                var unused = Refresher.waitFor(files.synced().thenApply(done -> true));
+                var _ = Refresher.waitFor(files.synced().thenApply(done -> true));
                 state.saved();
             }
         }

@@ -41,7 +41,7 @@ final class WriteCall<T> extends TransactionCall<T> {
         try {
             return super.awaitResult();
         } catch (TimeoutException e) {
-            var unused = abandon();
+            var _ = abandon();
             if (committing != null) {
                 // If the edit were deferred, the client would send the same words again.
                 return result.get(transactions.limit.commitMillis(), TimeUnit.MILLISECONDS);

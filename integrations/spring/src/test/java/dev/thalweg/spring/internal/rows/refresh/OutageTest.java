@@ -119,12 +119,12 @@ class OutageTest {
     void aFailureOfTheServicesOwnDatabaseIsLoggedForOneDocument(CapturedOutput log) {
         Problems problems = new Problems();
         // The application configures the log.
-        try (var unusedApplication = Clinic.start(Links.class, "jdbc:h2:mem:outage", "thalweg.embedded.in-memory=true",
+        try (var _ = Clinic.start(Links.class, "jdbc:h2:mem:outage", "thalweg.embedded.in-memory=true",
                 "logging.level.dev.thalweg.spring.RowLink=info")) {
             for (int key = 0; key < 50; key++) {
                 ServiceException failure = new ServiceException(Failure.temporary(503, "unavailable"));
                 failure.initCause(new StoreException("the database of this test is down"));
-                var unused = problems.report("owner-" + key, failure);
+                var _ = problems.report("owner-" + key, failure);
             }
         }
         assertThat(log.toString()).containsOnlyOnce("Cannot refresh");
