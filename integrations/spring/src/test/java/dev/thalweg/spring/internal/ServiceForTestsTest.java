@@ -9,10 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.test.context.ContextConfiguration;
@@ -69,6 +72,12 @@ class ServiceForTestsTest {
 
     @TestPropertySource(properties = "thalweg.user=accounting")
     static class Accounting extends Payroll {}
+
+    /* These contexts do not set up logging, so the levels are those of the application that has run last. */
+    @BeforeEach
+    void showWarnings() {
+        LoggingSystem.get(getClass().getClassLoader()).setLogLevel(ServiceForTests.class.getName(), LogLevel.WARN);
+    }
 
     @AfterEach
     void close() {
