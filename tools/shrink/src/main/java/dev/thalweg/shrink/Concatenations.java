@@ -31,6 +31,9 @@ final class Concatenations {
     private record Place(Node made, Node chain, Node text) {}
 
     private final Map<String, Kind> appends = new HashMap<>();
+    /* The names of append(Object), and of toString in a rewritten place. */
+    private @Nullable String appendObject;
+    private @Nullable String finish;
 
     private Concatenations() {}
 
@@ -42,6 +45,9 @@ final class Concatenations {
                 Kind kind = kind(Trees.first(node));
                 if (kind != null) {
                     pass.appends.put(node.getString(), kind);
+                    if (Trees.last(Trees.parameters(Trees.first(node))).getString().equals("$obj")) {
+                        pass.appendObject = node.getString();
+                    }
                 }
             }
         });
@@ -53,6 +59,17 @@ final class Concatenations {
             }
         });
         functions.forEach(pass::function);
+        Trees.walk(program, node -> {
+            if (Trees.calls(node, "$$toString")) {
+                node.replaceWith(pass.textOf(Trees.last(node).detach()).srcrefTreeIfMissing(node));
+            }
+        });
+    }
+
+    /* Only append(Object) knows how this program calls toString: TeaVM may have resolved or inlined that call. */
+    private Node textOf(Node object) {
+        return appendObject == null || finish == null ? object
+                : IR.call(IR.name(finish), IR.call(IR.name(appendObject), IR.call(IR.name(BUILDER)), object));
     }
 
     /*
@@ -154,7 +171,7 @@ final class Concatenations {
                 return List.of();
             }
         }
-        return places;
+        return List.copyOf(places);
     }
 
     private static @Nullable Node made(Node use) {
@@ -201,6 +218,7 @@ final class Concatenations {
         Node text = IR.call(IR.name("$$text"));
         parts.forEach(text::addChildToBack);
         String variable = at.getString();
+        finish = Trees.first(place.text).getString();
         place.made.detach();
         place.chain.replaceWith(IR.exprResult(IR.assign(IR.name(variable), text)));
         place.text.replaceWith(IR.name(variable));

@@ -45,10 +45,11 @@ function $$index(text, ...strings) {
 }
 // Concatenates the texts of several values. A number has its JavaScript text, which is equal to Java's for int and
 // long. Unlike `join`, the operator copies nothing for a text that is never read, such as that for a possible error.
+// Other objects are mostly boxed values. Concatenations replaces $$toString.
 function $$text(...parts) {
   let text = "";
   for (let part of parts) {
-    text += part instanceof jl_String ? part.$nativeString : part;
+    text += part instanceof jl_String ? part.$nativeString : part instanceof jl_Object ? $$toString(part).$nativeString : part;
   }
   return $rt_str(text);
 }

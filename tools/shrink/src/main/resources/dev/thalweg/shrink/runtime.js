@@ -90,9 +90,9 @@ const $$instead = {
   },
   $rt_jsException: java => java.$jsThrown ? java.$jsException : java.$jsException || null,
   jl_Object_toString: $this => jl_Class_getName(jl_Object_getClass($this)),
-  jl_Integer_toString: $i => $rt_str("" + $i),
   // Native string functions replace TeaVM's loops over characters. They are identified by their parameters, too,
   // because TeaVM numbers overloads differently in each program.
+  Integer_toString$i: $i => $rt_str("" + $i),
   String_compareTo$this$anotherString: ($this, $other) =>
     $this.$nativeString < $other.$nativeString ? -1 : $this.$nativeString > $other.$nativeString ? 1 : 0,
   String_indexOf$this$ch$fromIndex: ($this, $ch, $fromIndex) =>
@@ -148,8 +148,8 @@ const $$builder = {
   StringBuilder__init_$this$value: ($this, $value) => {
     $this.$buffer = $value.$nativeString;
   },
-  StringBuilder_append$this$obj: ($this, $obj) => {
-    $this.$buffer += $obj === null ? "null" : $obj.$nativeString;
+  StringBuilder_append$this$obj$toString: ($this, $obj) => {
+    $this.$buffer += $obj === null ? "null" : $obj.$toString().$nativeString;
     return $this;
   },
   StringBuilder_append$this$string: ($this, $string) => {
