@@ -98,7 +98,7 @@ final class MemberNames {
         BitSet all = new BitSet();
         all.set(0, classes);
         List<String> members = new ArrayList<>(uses.keySet());
-        members.sort(Comparator.comparing((String member) -> -uses.getOrDefault(member, 0))
+        members.sort(Comparator.comparingInt((String member) -> -uses.getOrDefault(member, 0))
                 .thenComparing(Comparator.naturalOrder()));
         List<BitSet> used = new ArrayList<>();
         List<List<String>> colours = new ArrayList<>();

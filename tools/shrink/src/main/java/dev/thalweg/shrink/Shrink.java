@@ -41,7 +41,21 @@ final class Shrink {
     /** The function that receives the exported values in the last statement. */
     static final String KEEP = "$$export";
 
-    private Shrink() {}
+    /** Sees the program before and after each pass. One that no longer finds its pattern silently changes nothing. */
+    interface Observer {
+        Observer NONE = (_, _, rewrite) -> rewrite.run();
+
+        void around(Class<?> pass, Node program, Runnable rewrite);
+    }
+
+    private final Compiler compiler = new Compiler(System.err);
+    private final boolean published;
+    private final Observer observer;
+
+    private Shrink(boolean published, Observer observer) {
+        this.published = published;
+        this.observer = observer;
+    }
 
     /**
      * Rewrites a program in place, together with its source map if there is one.
@@ -50,13 +64,16 @@ final class Shrink {
      * @param published whether it is an error if an optimization cannot be applied, and only exceptions need names
      */
     static void shrink(Path file, boolean published) throws IOException {
+        shrink(file, published, Observer.NONE);
+    }
+
+    static void shrink(Path file, boolean published, Observer observer) throws IOException {
         Path map = file.resolveSibling(file.getFileName() + ".map");
-        Compiler compiler = new Compiler(System.err);
-        String before = Files.readString(file);
-        String program = ImportHook.call(compile(compiler, file.toString(), before, published));
+        Shrink shrink = new Shrink(published, observer);
+        String program = ImportHook.call(shrink.compile(file.toString(), Files.readString(file)));
         if (Files.exists(map)) {
             StringBuilder out = new StringBuilder();
-            compiler.getSourceMap().appendTo(out, file.getFileName().toString());
+            shrink.compiler.getSourceMap().appendTo(out, file.getFileName().toString());
             Files.writeString(map, SourceMaps.portable(out.toString(), file.resolveSibling(""), !published));
             program += "\n//# sourceMappingURL=" + map.getFileName() + "\n";
         }
@@ -70,10 +87,10 @@ final class Shrink {
      * @return the same program with fewer characters
      */
     static String shrink(String text) {
-        return compile(new Compiler(System.err), "program.js", text, true);
+        return new Shrink(true, Observer.NONE).compile("program.js", text);
     }
 
-    private static String compile(Compiler compiler, String name, String text, boolean published) {
+    private String compile(String name, String text) {
         int exports = text.lastIndexOf(EXPORTS);
         int end = text.indexOf('}', exports);
         if (exports < 0 || end < 0) {
@@ -92,17 +109,18 @@ final class Shrink {
                 + "]);\n" + text.substring(end + 1).replaceFirst("^;", "");
         Result result = compiler.compile(
                 List.of(SourceFile.fromCode("externs.js", resource("externs.js") + foreignMethods(text))),
-                List.of(SourceFile.fromCode(name, script)), options(published));
+                List.of(SourceFile.fromCode(name, script)), options());
         if (!result.success) {
             throw new IllegalArgumentException(name + " cannot be read: " + result.errors);
         }
-        Constants.rewrite(compiler.getRoot());
-        StringArrays.rewrite(compiler.getRoot());
-        Locals.rewrite(compiler.getRoot());
+        Node root = compiler.getRoot();
+        run(Constants.class, () -> Constants.rewrite(root));
+        run(StringArrays.class, () -> StringArrays.rewrite(root));
+        run(Locals.class, () -> Locals.rewrite(root));
         // The first child has the externs.
-        GlobalNames.rewrite(Trees.last(compiler.getRoot()));
-        Statements.rewrite(compiler.getRoot());
-        Catches.rewrite(Trees.last(compiler.getRoot()));
+        run(GlobalNames.class, () -> GlobalNames.rewrite(Trees.last(root)));
+        run(Statements.class, () -> Statements.rewrite(root));
+        run(Catches.class, () -> Catches.rewrite(Trees.last(root)));
         return exported(compiler.toSource(), outside);
     }
 
@@ -115,7 +133,7 @@ final class Shrink {
                 .map(name -> "Object.prototype." + name + " = function() {};\n").collect(Collectors.joining());
     }
 
-    private static CompilerOptions options(boolean published) {
+    private CompilerOptions options() {
         CompilerOptions options = new CompilerOptions();
         CompilationLevel.SIMPLE_OPTIMIZATIONS.setOptionsForCompilationLevel(options);
         WarningLevel.QUIET.setOptionsForWarningLevel(options);
@@ -137,27 +155,32 @@ final class Shrink {
         options.setSourceMapFormat(SourceMap.Format.V3);
         options.setResolveSourceMapAnnotations(true);
         options.setApplyInputSourceMaps(true);
-        options.addCustomPass(CustomPassExecutionTime.BEFORE_CHECKS, (externs, root) -> rewrite(root, published));
+        options.addCustomPass(CustomPassExecutionTime.BEFORE_CHECKS, (_, root) -> rewrite(root));
         return options;
     }
 
-    private static void rewrite(Node program, boolean published) {
-        RuntimeParts.rewrite(program);
-        StringSwitches.rewrite(program);
-        TypeSwitches.rewrite(program);
-        Concatenations.rewrite(program);
-        Builders.rewrite(program, published);
-        Failures.rewrite(program);
-        Initializers.rewrite(program);
-        Factories.rewrite(program);
+    private void rewrite(Node program) {
+        run(RuntimeParts.class, () -> RuntimeParts.rewrite(program));
+        run(Cases.class, () -> Cases.rewrite(program));
+        run(StringSwitches.class, () -> StringSwitches.rewrite(program));
+        run(TypeSwitches.class, () -> TypeSwitches.rewrite(program));
+        run(Concatenations.class, () -> Concatenations.rewrite(program));
+        run(Builders.class, () -> Builders.rewrite(program, published));
+        run(Failures.class, () -> Failures.rewrite(program));
+        run(Initializers.class, () -> Initializers.rewrite(program));
+        run(Factories.class, () -> Factories.rewrite(program));
         ClassTable classes = ClassTable.of(program);
-        Instances.rewrite(program, classes);
-        Twins.merge(program, classes);
+        run(Instances.class, () -> Instances.rewrite(program, classes));
+        run(Twins.class, () -> Twins.merge(program, classes));
         Map<String, List<String>> methods = MemberNames.methods(classes);
-        ClassRows.rewrite(program, classes, !published);
-        Constructors.rewrite(classes);
-        MemberNames.rename(program, classes, methods);
-        Declarations.rewrite(program);
+        run(ClassRows.class, () -> ClassRows.rewrite(program, classes, !published));
+        run(Constructors.class, () -> Constructors.rewrite(classes));
+        run(MemberNames.class, () -> MemberNames.rename(program, classes, methods));
+        run(Declarations.class, () -> Declarations.rewrite(program));
+    }
+
+    private void run(Class<?> pass, Runnable rewrite) {
+        observer.around(pass, Trees.last(compiler.getRoot()), rewrite);
     }
 
     private static String exported(String script, List<String> names) {

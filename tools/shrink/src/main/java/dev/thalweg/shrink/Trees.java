@@ -67,6 +67,11 @@ final class Trees {
         return node.isCall() && first(node).isName() && first(node).getString().equals(function);
     }
 
+    /** Returns whether a statement leaves the block with a label. */
+    static boolean breaks(Node statement, String label) {
+        return statement.isBreak() && statement.hasChildren() && first(statement).getString().equals(label);
+    }
+
     /** Returns whether a node is the variable with a name. */
     static boolean isName(Node node, String name) {
         return node.isName() && node.getString().equals(name);

@@ -2,13 +2,17 @@ package dev.thalweg.shrink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.javascript.jscomp.CodePrinter;
+import com.google.javascript.rhino.Node;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 class ProgramsTest {
     @TempDir
     static Path folder;
+    /** The program after each pass, and the passes that have changed nothing. */
+    private static final Map<Class<?>, String> RESULTS = new HashMap<>();
+    private static final List<Class<?>> IDLE = new ArrayList<>();
+    private static Node shrunk;
 
     @BeforeAll
     static void compile() throws Exception {
@@ -30,8 +38,43 @@ class ProgramsTest {
         List<String> classPath = List.of(System.getProperty("java.class.path").split(File.pathSeparator));
         new Teavm(folder.resolve("cache"), classPath, List.of()).compile(program, file);
         Files.copy(file, folder.resolve("plain.mjs"));
-        // In so small a program TeaVM inlines the methods that Builders replaces, so that pass does not apply.
-        Shrink.shrink(file, false);
+        // StringArrays needs more constants than Tides has.
+        Files.writeString(file, Files.readString(file).replaceFirst("(?s)(\\$rt_stringPool\\(\\[.*?)]\\);",
+                "$1" + ", \"{high, low;} tide\"".repeat(100) + "]);"));
+        Shrink.shrink(file, true, (pass, tree, rewrite) -> {
+            String before = new CodePrinter.Builder(tree).build();
+            rewrite.run();
+            shrunk = tree;
+            RESULTS.put(pass, new CodePrinter.Builder(tree).build());
+            if (before.equals(RESULTS.get(pass))) {
+                IDLE.add(pass);
+            }
+        });
+    }
+
+    /* Another TeaVM or Closure Compiler can write a pattern differently, and programs then only grow. */
+    @Tag("gate")
+    @Test
+    void eachPassFindsItsPattern() {
+        assertThat(IDLE).isEmpty();
+        assertThat(RESULTS.get(Cases.class)).contains("switch(jl_String_hashCode(");
+        assertThat(RESULTS.get(StringSwitches.class)).doesNotContain("switch(jl_String_hashCode(");
+        assertThat(RESULTS.get(TypeSwitches.class)).contains(" instanceof dts_Tides$Ebb?0:");
+        // Temporaries is a part of Locals. It skips functions with syntax that Liveness does not know.
+        List<Node> switches = new ArrayList<>();
+        Trees.walk(shrunk, node -> {
+            if (node.isSwitch()) {
+                switches.add(node);
+            }
+        });
+        assertThat(switches).isNotEmpty().anyMatch(choice -> Liveness.supports(choice, List.of()));
+    }
+
+    @Tag("gate")
+    @Test
+    void boxedValuesPrintAsOnTheJvm() throws Exception {
+        assertThat(run("small.mjs", "console.log(tides.boxed(0)); console.log(tides.boxed(7));").lines())
+                .containsExactly(Tides.boxed(0), Tides.boxed(7));
     }
 
     @Test

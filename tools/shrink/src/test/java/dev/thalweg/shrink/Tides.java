@@ -78,6 +78,27 @@ public final class Tides {
     }
 
     @JSExport
+    public static int depth(String kind) {
+        return switch (read(kind, 5)) {
+            case Ebb ebb -> -ebb.depth();
+            case Flood flood -> flood.depth();
+            case Slack _ -> 0;
+        };
+    }
+
+    @JSExport
+    public static String boxed(int depth) {
+        Integer count = depth;
+        Long large = depth * 3_000_000_000L;
+        Double level = depth / 2.0;
+        Boolean wet = depth > 0;
+        Character mark = (char) ('a' + depth);
+        Integer none = depth > 0 ? null : count;
+        return "n=" + count + " " + large + " " + level + " " + wet + " " + mark + " " + none
+                + new StringBuilder().append(' ').append(new Ebb(depth)).toString();
+    }
+
+    @JSExport
     public static int callsBeforeFirstUse() {
         return FirstUse.CALLS;
     }
