@@ -56,7 +56,11 @@ class CoreRulesTest {
     /** The few top-level classes that may use one of those, each with its reason beside it. */
     private static final Map<String, Set<String>> EXCEPTIONS = Map.of(
             // Its writer ids must be random, and the method that programs call has no platform.
-            ROOT + "replication.log.ReplicaLog", Set.of("java.lang.Math.random"));
+            ROOT + "replication.log.ReplicaLog", Set.of("java.lang.Math.random"),
+            // Only the service reads histories and restores them.
+            ROOT + "history.internal.HistoryException", Set.of("java.lang.Exception.<init>"),
+            ROOT + "restore.internal.RestoreRefused", Set.of("java.lang.RuntimeException.<init>"),
+            ROOT + "restore.internal.TextMatch", Set.of("java.lang.Character.isIdeographic"));
 
     @Test
     void packagesHaveNoCycles() {
@@ -93,12 +97,17 @@ class CoreRulesTest {
     /* TeaVM itself reports only what a program reaches. */
     @Test
     void coreUsesNothingThatTeavmLacks() {
-        assertThat(TeavmLibrary.missingFor(CORE)).isEmpty();
+        noClasses().should()
+                .accessTargetWhere(describe("TeaVM lacks it",
+                        access -> TeavmLibrary.lacks(access.getTarget()) && !isExcepted(access)))
+                .check(CORE);
     }
 
     @Test
     void findsTheNewerMethodsThatTeavmLacks() {
-        assertThat(TeavmLibrary.missingFor(new ClassFileImporter().importClasses(NewerMethods.class))).containsOnlyKeys(
+        Stream<AccessTarget> used = new ClassFileImporter().importClass(NewerMethods.class).getAccessesFromSelf()
+                .stream().map(JavaAccess::getTarget);
+        assertThat(used.filter(TeavmLibrary::lacks).map(AccessTarget::getFullName)).containsOnly(
                 "java.io.Reader.of(java.lang.CharSequence)", "java.lang.CharSequence.getChars(int, int, [C, int)",
                 "java.lang.Math.powExact(int, int)", "java.lang.ScopedValue.newInstance()",
                 "java.lang.StringBuilder.repeat(java.lang.CharSequence, int)",

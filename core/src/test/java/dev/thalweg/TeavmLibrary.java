@@ -1,13 +1,10 @@
 package dev.thalweg;
 
 import com.tngtech.archunit.core.domain.AccessTarget;
-import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,20 +19,11 @@ final class TeavmLibrary {
 
     private TeavmLibrary() {}
 
-    /** Returns the members of the JDK that some classes use and TeaVM lacks, each with one place that uses it. */
-    static Map<String, String> missingFor(JavaClasses classes) {
-        Map<String, String> missing = new TreeMap<>();
-        for (JavaClass type : classes) {
-            for (JavaAccess<?> access : type.getAccessesFromSelf()) {
-                AccessTarget target = access.getTarget();
-                String owner = target.getOwner().getName();
-                if (owner.startsWith("java.")
-                        && !MEMBERS.getOrDefault(owner, Set.of()).contains(member(target.getFullName(), owner))) {
-                    missing.put(target.getFullName(), access.getSourceCodeLocation().toString());
-                }
-            }
-        }
-        return missing;
+    /** Returns whether something is a member of the JDK that TeaVM lacks. */
+    static boolean lacks(AccessTarget target) {
+        String owner = target.getOwner().getName();
+        return owner.startsWith("java.")
+                && !MEMBERS.getOrDefault(owner, Set.of()).contains(member(target.getFullName(), owner));
     }
 
     private static Set<String> members(JavaClass type) {
