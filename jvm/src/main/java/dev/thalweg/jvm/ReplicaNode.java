@@ -277,7 +277,7 @@ public final class ReplicaNode implements AutoCloseable {
                         opened),
                 (DistributedData data) -> {
                     Part<DistributedData> part = new Part<>(name, data, data::flush, data::close);
-                    var unused = data.subscribe((key, event) -> part.changed());
+                    var _ = data.subscribe((key, event) -> part.changed());
                     return part;
                 });
     }
@@ -303,7 +303,7 @@ public final class ReplicaNode implements AutoCloseable {
             requireNoOverlap(prefix);
             Kind<C, E, S> kind = new Kind<>(behaviour, new CompletableFuture<>());
             kinds.put(prefix, kind);
-            var unused = wasEmpty.thenAccept(joins -> EntityKind.open(behaviour, with, joins, new Outcome<>() {
+            var _ = wasEmpty.thenAccept(joins -> EntityKind.open(behaviour, with, joins, new Outcome<>() {
                 @Override
                 public void succeeded(EntityKind<C, E, S> entities) {
                     opened.succeeded(entities);
@@ -322,7 +322,7 @@ public final class ReplicaNode implements AutoCloseable {
                 kinds.remove(prefix);
                 kind.close();
             });
-            var unused = kind.subscribe(new EntityKind.Listener() {
+            var _ = kind.subscribe(new EntityKind.Listener() {
                 @Override
                 public void stored() {
                     part.changed();
@@ -416,7 +416,7 @@ public final class ReplicaNode implements AutoCloseable {
         }
 
         void hold(String id, Outcome<EntityKind.Held<C, E, S>> outcome) {
-            var unused = opened.thenAccept(kind -> kind.hold(id, outcome)).exceptionally(error -> {
+            var _ = opened.thenAccept(kind -> kind.hold(id, outcome)).exceptionally(error -> {
                 Throwable cause = Objects.requireNonNullElse(error.getCause(), error);
                 outcome.failed(Failure.permanent(0, String.valueOf(cause.getMessage())));
                 return null;
@@ -502,7 +502,7 @@ public final class ReplicaNode implements AutoCloseable {
             part.startClosing();
             ends.add(part.closed());
         }
-        var unused = CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new))
+        var _ = CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new))
                 .whenComplete((nothing, error) -> disconnect());
     }
 

@@ -381,7 +381,7 @@ public final class RunningProjection implements AutoCloseable {
         // While a call is still running, another process must wait for the lease to end.
         boolean idle = workers.finish(CLOSE_SECONDS);
         try {
-            var unused = await(poll("", idle), false);
+            var _ = await(poll("", idle), false);
         } catch (ExecutionException | TimeoutException | IllegalStateException e) {
             LOG.log(System.Logger.Level.DEBUG, "The projection {0} repeats its last calls at the next start: {1}",
                     name(), e.getMessage());

@@ -73,7 +73,7 @@ public final class SessionTokenProvider implements TokenProvider {
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create(accounts + "tenants/"
                 + URLEncoder.encode(request.tenantId(), StandardCharsets.UTF_8).replace("+", "%20") + "/token"))
                 .header("Authorization", "Bearer " + session);
-        var unused = send(builder, JsonObject.of("document", JsonValue.of(request.documentId())))
+        var _ = send(builder, JsonObject.of("document", JsonValue.of(request.documentId())))
                 .thenApply(answer -> text(answer, "token")).whenComplete((token, error) -> {
                     if (error == null) {
                         outcome.succeeded(token);

@@ -812,7 +812,7 @@ public final class ThalwegClient implements AutoCloseable {
         if (machine.inside()) {
             CompletableFuture<?>[] documentsClosed = closing.join().stream().map(SharedDocument::closed)
                     .toArray(CompletableFuture[]::new);
-            var unused = CompletableFuture.allOf(documentsClosed)
+            var _ = CompletableFuture.allOf(documentsClosed)
                     .whenComplete((nothing, error) -> machine.executor().execute(this::end));
         } else {
             closing.exceptionally(closed -> List.of()).join().forEach(SharedDocument::close);

@@ -20,7 +20,7 @@ final class Bodies {
      */
     static <R extends Record> R read(JsonObject body, Class<R> type, String... required) throws ProtocolException {
         for (String name : required) {
-            var unused = body.string(name);
+            var _ = body.string(name);
         }
         // Jackson-jr would convert a value of another type, and so take the number 7 for the name "7".
         JsonObject.Builder checked = JsonObject.builder();

@@ -85,7 +85,7 @@ final class DemoClients implements Endpoint, AutoCloseable {
         this.tokens = tokens;
         this.address = address;
         this.most = most;
-        var unused = clock.scheduleWithFixedDelay(this::edit, editMillis, editMillis, TimeUnit.MILLISECONDS);
+        var _ = clock.scheduleWithFixedDelay(this::edit, editMillis, editMillis, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -51,7 +51,7 @@ final class Peering implements AutoCloseable {
      */
     static Peering start(ThalwegServer server, List<String> peers, Map<String, String> keys) {
         Peering peering = new Peering(server, List.copyOf(peers), Map.copyOf(keys));
-        var unused = peering.machine.run(peering::round);
+        var _ = peering.machine.run(peering::round);
         return peering;
     }
 

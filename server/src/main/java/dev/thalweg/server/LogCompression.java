@@ -68,7 +68,7 @@ final class LogCompression implements ServerMonitor, AutoCloseable {
             for (int count = 0; count < SEGMENTS_PER_TURN; count++) {
                 long start = System.nanoTime();
                 boolean more = !stopped && compressor.compress(document);
-                var unused = stopping.await((System.nanoTime() - start) * REST, TimeUnit.NANOSECONDS);
+                var _ = stopping.await((System.nanoTime() - start) * REST, TimeUnit.NANOSECONDS);
                 if (!more) {
                     return;
                 }

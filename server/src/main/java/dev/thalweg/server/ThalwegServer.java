@@ -455,7 +455,7 @@ public final class ThalwegServer implements AutoCloseable {
      * @throws IllegalArgumentException if no document can have that name
      */
     public CompletableFuture<Boolean> deleteLocalFirst(DocumentKey document) {
-        var unused = SyncService.stream(document);
+        var _ = SyncService.stream(document);
         CompletableFuture<Boolean> deleted = new CompletableFuture<>();
         Consumer<Exception> fail = cause -> deleted.completeExceptionally(
                 new ServerException("cannot delete " + document + ": " + cause.getMessage(), cause));

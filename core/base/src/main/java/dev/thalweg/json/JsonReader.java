@@ -195,36 +195,32 @@ public final class JsonReader {
 
     /* The similar value has been read before, and is likely to have the same names and strings, which are then shared. */
     private JsonValue value(JsonValue similar) throws ProtocolException {
-        switch (peek()) {
+        return switch (peek()) {
             case '{' -> {
                 JsonObject read = object(similar instanceof JsonObject object ? object : JsonObject.EMPTY);
                 // This spares a received operation the check of its depth. The empty object is shared.
                 if (read.size() > 0) {
                     read.depthBound = deepest;
                 }
-                return read;
+                yield read;
             }
-            case '[' -> {
-                return array(similar instanceof JsonArray array ? array : JsonArray.EMPTY);
-            }
+            case '[' -> array(similar instanceof JsonArray array ? array : JsonArray.EMPTY);
             case '"' -> {
                 String likely = similar instanceof JsonString string ? string.value() : "";
                 String read = string(likely);
-                return similar instanceof JsonString && read.equals(likely) ? similar : new JsonString(read);
+                yield similar instanceof JsonString && read.equals(likely) ? similar : new JsonString(read);
             }
-            case 't', 'f' -> {
-                return JsonValue.of(bool());
-            }
+            case 't', 'f' -> JsonValue.of(bool());
             case 'n' -> {
                 literal("null");
-                return JsonNull.NULL;
+                yield JsonNull.NULL;
             }
             default -> {
                 double number = number();
-                return number >= 0 && number < DIGITS.length && number == (int) number ? DIGITS[(int) number]
+                yield number >= 0 && number < DIGITS.length && number == (int) number ? DIGITS[(int) number]
                         : new JsonNumber(number);
             }
-        }
+        };
     }
 
     /** Skips a value, but checks its syntax. */
@@ -407,33 +403,19 @@ public final class JsonReader {
             throw unexpected("an escape");
         }
         char c = text.charAt(offset++);
-        switch (c) {
-            case '"', '\\', '/' -> {
-                return c;
-            }
-            case 'n' -> {
-                return '\n';
-            }
-            case 't' -> {
-                return '\t';
-            }
-            case 'r' -> {
-                return '\r';
-            }
-            case 'b' -> {
-                return '\b';
-            }
-            case 'f' -> {
-                return '\f';
-            }
-            case 'u' -> {
-                return unicode();
-            }
+        return switch (c) {
+            case '"', '\\', '/' -> c;
+            case 'n' -> '\n';
+            case 't' -> '\t';
+            case 'r' -> '\r';
+            case 'b' -> '\b';
+            case 'f' -> '\f';
+            case 'u' -> unicode();
             default -> {
                 offset--;
                 throw unexpected("a valid escape");
             }
-        }
+        };
     }
 
     private char unicode() throws ProtocolException {
@@ -499,7 +481,7 @@ public final class JsonReader {
     }
 
     private void skipSpace() {
-        var unused = peek();
+        var _ = peek();
     }
 
     private ProtocolException unexpected(String wanted) {

@@ -124,7 +124,7 @@ public final class DocumentType<T> {
      */
     public static <T> DocumentType<T> of(Function<Parts, T> parts) {
         Parts empty = new Parts(null, false);
-        T unused = parts.apply(empty);
+        T _ = parts.apply(empty);
         ContainerSchema.Builder schema = ContainerSchema.builder();
         empty.declared.forEach(part -> schema.object(part.key(), part.type()));
         return new DocumentType<>(schema.build(), List.copyOf(empty.declared), List.copyOf(empty.comments), parts,
@@ -161,12 +161,12 @@ public final class DocumentType<T> {
      */
     public UndoRedoStackManager recordEdits(Container container) {
         UndoRedoStackManager manager = new UndoRedoStackManager(container);
-        Subscription unused = container.observeObjects(object -> track(manager, object));
+        Subscription _ = container.observeObjects(object -> track(manager, object));
         return manager;
     }
 
     private void track(UndoRedoStackManager manager, SharedObject<?, ?> object) {
-        Subscription unused = switch (object) {
+        Subscription _ = switch (object) {
             case SharedMap map -> manager.track(map);
             case SharedDirectory directory -> manager.track(directory);
             case SharedCell cell -> manager.track(cell);

@@ -71,7 +71,7 @@ final class PartTypes<T> implements TypeCheck<T> {
         Codec<?> codec = declared == null ? null : declared.codec();
         try {
             // Longer paths lead into subdirectories, which have no type.
-            Object unused = codec == null || path.size() > 1 ? null
+            Object _ = codec == null || path.size() > 1 ? null
                     : codec.decode(value, UnreadableValue.field(part, path));
             return null;
         } catch (ProtocolException | RuntimeException e) {
@@ -142,7 +142,7 @@ final class PartTypes<T> implements TypeCheck<T> {
 
     private static @Nullable Unreadable unreadable(TreeType<?> type, TreeNode node, List<String> path) {
         try {
-            Object unused = type.read(node);
+            Object _ = type.read(node);
             return null;
         } catch (RuntimeException e) {
             TreeType<?> owner = type.variant(node);

@@ -446,12 +446,12 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         writes.changes.add(new HistoryChange(history, redone, null, history.top));
         JsonObject marks = ChannelDriver.marks(channel);
         if (history.top.operation != null || history.top == history.untracked) {
-            var unused = ChannelDriver.mark(channel, marks.with(Marks.AGAIN, JsonValue.of(true)));
+            var _ = ChannelDriver.mark(channel, marks.with(Marks.AGAIN, JsonValue.of(true)));
         }
         try {
             perform(writes, () -> write(history.location, value));
         } finally {
-            var unused = ChannelDriver.mark(channel, marks);
+            var _ = ChannelDriver.mark(channel, marks);
             if (writes.operation == null) {
                 // The write was rejected, or its directory does not exist. Another attempt would fail as well.
                 history.pending--;

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -136,7 +137,7 @@ final class DotMap extends DotStore {
         if (other != null) {
             differences.entries(entries, other.entries, keys);
         }
-        return keys;
+        return Collections.unmodifiableCollection(keys);
     }
 
     @Override

@@ -11,7 +11,6 @@ final class Identity {
      * and need not be compared. Equal states may be different objects. A merge that changes nothing returns the
      * original object.
      */
-    @SuppressWarnings("ReferenceEquality")
     static boolean same(@Nullable Object one, @Nullable Object other) {
         return one == other;
     }

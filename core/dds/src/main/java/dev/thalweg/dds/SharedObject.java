@@ -201,7 +201,6 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
         }
     }
 
-    @SuppressWarnings("ReferenceEquality")
     final void resubmit(ChannelOperation operation) {
         O again = kernel.resubmit(mine(operation));
         if (again != null) {

@@ -98,7 +98,7 @@ public final class SignedText implements SignedDocument {
     @Override
     public List<Stretch> since(int first) {
         if (text.graph().find(new EventId(agent(), first)) < 0) {
-            return List.of();
+            return new ArrayList<>();
         }
         Map<String, Integer> vector = new HashMap<>(text.versionVector());
         vector.put(agent(), first);

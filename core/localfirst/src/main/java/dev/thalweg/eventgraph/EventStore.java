@@ -129,7 +129,7 @@ final class EventStore {
         apply(batch, effect);
         Batch ready = delivery.pollReady();
         if (ready == null && batch.waiting.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<ProtocolException> refused = new ArrayList<>();
         applyReady(ready, effect, refused);

@@ -96,7 +96,7 @@ final class ListJson {
         String type = operation.string("type");
         int position = operation.integer("pos", 0, EventGraph.MAX_EVENTS);
         int room = EventGraph.MAX_EVENTS - before;
-        switch (type) {
+        return switch (type) {
             case "insert" -> {
                 List<JsonValue> inserted = operation.array("slots").values();
                 if (inserted.isEmpty() || inserted.size() > room) {
@@ -107,15 +107,15 @@ final class ListJson {
                     slots.append(ListSlot.Form.FORM.read(slot));
                 }
                 batch.operation(OperationLog.INSERT, position, inserted.size());
-                return inserted.size();
+                yield inserted.size();
             }
             case "delete" -> {
                 int length = operation.integer("len", 1, room);
                 batch.operation(OperationLog.DELETE, position, length);
-                return length;
+                yield length;
             }
             default -> throw new ProtocolException("an op of a list must be insert or delete, was " + type);
-        }
+        };
     }
 
     /**

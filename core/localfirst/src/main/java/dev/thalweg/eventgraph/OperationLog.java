@@ -157,12 +157,11 @@ final class OperationLog {
             int last = runs - 1;
             int remaining = Math.max(0, event - lv[last]);
             int dropped = length[last] - remaining;
-            if (kind[last] == INSERT) {
-                inserted.truncate(inserted.length() - dropped);
-            } else if (kind[last] == MARK) {
-                inserted.truncateMarks(inserted.marks.size() - dropped);
-            } else if (kind[last] == DELETE_BACKWARDS) {
-                position[last] += dropped;
+            switch (kind[last]) {
+                case INSERT -> inserted.truncate(inserted.length() - dropped);
+                case MARK -> inserted.truncateMarks(inserted.marks.size() - dropped);
+                case DELETE_BACKWARDS -> position[last] += dropped;
+                default -> {}
             }
             length[last] = remaining;
             if (remaining > 0) {

@@ -403,7 +403,7 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
 
     private void mergeHeld(Batch batch) {
         try {
-            var unused = merge(batch);
+            var _ = merge(batch);
             host.edited.run();
         } catch (ProtocolException e) {
             throw new IllegalStateException("events that were held cannot be merged: " + e.getMessage(), e);

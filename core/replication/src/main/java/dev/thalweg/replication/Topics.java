@@ -35,7 +35,7 @@ public final class Topics {
     public Topics(Messenger carrier) {
         this.carrier = carrier;
         // The subscription is never cancelled: it lasts as long as the carrier.
-        Subscription unused = carrier.listen(this::received);
+        Subscription _ = carrier.listen(this::received);
     }
 
     /** Returns the name of this node. */

@@ -41,7 +41,7 @@ record Call(Layout layout, ThalwegClient client, String id, Author agent, List<S
 
     /* The type gives trees their initial values. */
     private Draft<Container> prepared(Draft<Container> draft) {
-        Object unused = draft.read(layout.type()::in);
+        Object _ = draft.read(layout.type()::in);
         return draft;
     }
 
@@ -71,7 +71,7 @@ record Call(Layout layout, ThalwegClient client, String id, Author agent, List<S
         CompletableFuture<Boolean> end = new CompletableFuture<>();
         CompletableFuture<Boolean> previous = EDITING.put(key, end);
         try {
-            boolean unused = previous == null || previous.join();
+            boolean _ = previous == null || previous.join();
             return edit.get();
         } finally {
             EDITING.remove(key, end);
@@ -88,7 +88,7 @@ record Call(Layout layout, ThalwegClient client, String id, Author agent, List<S
      */
     static int merge(Draft<Container> draft, boolean unedited, Runnable recheck) {
         // The model cannot wait for a service that defers the edit, for example because the storage is full.
-        Subscription unused = draft.onDeferredEdit(edit -> {
+        Subscription _ = draft.onDeferredEdit(edit -> {
             if (edit != null) {
                 edit.discard();
             }

@@ -60,7 +60,7 @@ final class Fields {
                     && !(value instanceof JsonArray) && TYPES.values(type) != Handle.class
                     && belowIdentifier(place).stream().noneMatch(step -> step.isRow() || step.key().contains(".")),
                     "A value for %s cannot be proposed. Comment instead.", place.path());
-            TreeContent unused = value == null ? null : content(place, type, value);
+            TreeContent _ = value == null ? null : content(place, type, value);
         }
         require(!Objects.equals(from, to), "This changes nothing.");
         require(from == null || EncodedHandles.in(from).isEmpty(),

@@ -44,7 +44,7 @@ record FindTool(Documents documents, BiFunction<Caller, String, List<Found>> fin
     /* An index can still have the title of a deleted document, so the service is asked as well. */
     private boolean isReadable(String id, Function<String, Optional<Access>> access) {
         try {
-            int unused = documents.open(id, access, Call::lastEdit);
+            int _ = documents.open(id, access, Call::lastEdit);
             return true;
         } catch (ServiceException e) {
             if (UNAVAILABLE.contains(e.failure().code())) {

@@ -160,7 +160,7 @@ final class RichEdits {
                 omitted.addAll(acceptedMarkdown.store());
                 first = Suggestions.list(text).stream().filter(each -> !earlier.contains(each.id())).toList();
                 require(!filled || first.isEmpty(), "Two changes write the same text. Join both.");
-                int unused = filled ? Suggestions.declineAlone(text, earlier) : 0;
+                int _ = filled ? Suggestions.declineAlone(text, earlier) : 0;
             }
             omitted.addAll(baseMarkdown.store());
             require(first.isEmpty() || (Replacements.ids(Suggestions.list(text)).containsAll(Replacements.ids(first))

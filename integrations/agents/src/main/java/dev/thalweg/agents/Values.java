@@ -78,7 +78,7 @@ record Values(Layout layout, Container document) {
         SharedTree probe = SharedTree.TYPE.create("probe", "probe");
         try {
             probe.initializeOnWrite(type.schema(), content);
-            Object unused = type.read(Objects.requireNonNull(probe.root()));
+            Object _ = type.read(Objects.requireNonNull(probe.root()));
         } catch (UnreadableValue | IllegalArgumentException e) {
             String reason = e instanceof UnreadableValue unreadable ? unreadable.detail() : e.getMessage();
             throw Errors.invalid("%s", String.valueOf(reason).replaceFirst("^the root", "the field"));

@@ -95,7 +95,7 @@ final class LabelPatterns {
             case "ordinal" -> "\\d++[a-z]{2}";
             case "cardinalText", "ordinalText" -> IntStream.rangeClosed(1, MAX_WORDS)
                     .mapToObj(number -> NumberStyles.format(number, style))
-                    .sorted(Comparator.comparing(String::length).reversed())
+                    .sorted(Comparator.comparingInt(String::length).reversed())
                     .collect(Collectors.joining("|", "(?>", ")"));
             default -> "\\d++";
         };

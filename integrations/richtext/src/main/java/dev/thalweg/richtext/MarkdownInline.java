@@ -7,6 +7,7 @@ import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Run;
 import dev.thalweg.richtext.internal.Schema;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.commonmark.ext.gfm.strikethrough.Strikethrough;
@@ -59,7 +60,7 @@ record MarkdownInline(boolean tags, boolean oneLine) {
             }
             runs.add(new Run(text.toString(), first.attributes()));
         }
-        return runs;
+        return Collections.unmodifiableList(runs);
     }
 
     private static JsonObject image(Block block, JsonObject attributes) {

@@ -142,7 +142,7 @@ final class SuggestingText extends TextView implements Reviewing {
         replaced.removeAll(own);
         if (!replaced.isEmpty()) {
             // Otherwise the new words of an earlier replacement would remain as an insertion.
-            int unused = Decision.DECLINE.applyAlone(string, replaced);
+            int _ = Decision.DECLINE.applyAlone(string, replaced);
         }
     }
 

@@ -61,7 +61,7 @@ final class KnownMentions {
         }
 
         private List<Integer> pointsOf(TextMention mention) {
-            return own.computeIfAbsent(mention, unused -> {
+            return own.computeIfAbsent(mention, _ -> {
                 UUID id = UUID.nameUUIDFromBytes(JsonArray.ofStrings(List.of(document, mention.userId(), mention.key()))
                         .toJson().getBytes(StandardCharsets.UTF_8));
                 List<Integer> earlier = new ArrayList<>(points.getOrDefault(id, List.of()));

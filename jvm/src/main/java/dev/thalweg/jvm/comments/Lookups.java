@@ -44,7 +44,7 @@ final class Lookups {
     private static Map<String, Set<String>> follow(SharedMap map) {
         Map<String, Set<String>> byThread = new HashMap<>();
         map.keys().forEach(key -> update(byThread, key, true));
-        Subscription unused = map.subscribe(event -> {
+        Subscription _ = map.subscribe(event -> {
             if (event instanceof MapEvent.ValueChanged changed) {
                 update(byThread, changed.key(), map.has(changed.key()));
             }
@@ -74,7 +74,7 @@ final class Lookups {
 
     private static Characters follow(SharedString text) {
         Characters known = new Characters();
-        Subscription unused = text.subscribe(event -> {
+        Subscription _ = text.subscribe(event -> {
             if (event instanceof StringEvent.SequenceDelta) {
                 known.all = null;
             }

@@ -87,7 +87,7 @@ final class MentionExcerpts {
                 int from = all.length();
                 String name = label.isEmpty() ? mention.userId() : label;
                 all.append('@').append(name, 0, boundary(name, Math.min(name.length(), MAX_SIDE), -1));
-                occurrences.computeIfAbsent(mention, unused -> new ArrayList<>())
+                occurrences.computeIfAbsent(mention, _ -> new ArrayList<>())
                         .add(new Occurrence(position, from, all.length()));
             } else if (!SuggestionKeys.isInserted(segment.properties())) {
                 all.append(switch (segment) {

@@ -87,7 +87,7 @@ final class Erasure {
             Appender entry = new Appender(file, place);
             entry.append(new Frame(Kind.DELETE, name, 0, frame.following(), frame.length())
                     .with(new byte[frame.length()]));
-            var unused = entry.finish();
+            var _ = entry.finish();
         }
         return frame != null;
     }

@@ -296,7 +296,7 @@ public final class FileJournal implements BlockingJournal {
             Frame snapshot = new Frame(Kind.SAVE, start.stream(), start.version(), 0, start.snapshot().length);
             apply(first, file.append(first.with(new byte[0])));
             apply(snapshot, file.append(snapshot.with(start.snapshot())));
-            var unused = file.finish();
+            var _ = file.finish();
             channel.force(false);
             end = file.place();
             return true;
@@ -402,7 +402,7 @@ public final class FileJournal implements BlockingJournal {
             }
             moved.put(name, stream);
         }
-        var unused = file.finish();
+        var _ = file.finish();
         fresh.force(true);
         Files.move(unfinished, next, StandardCopyOption.ATOMIC_MOVE);
         syncFolder();

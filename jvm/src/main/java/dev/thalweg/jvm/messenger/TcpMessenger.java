@@ -107,7 +107,7 @@ public final class TcpMessenger implements Messenger, AutoCloseable {
 
     private TcpMessenger(Parameters with) throws IOException {
         this.with = with;
-        var unused = Handshake.name(with.self);
+        var _ = Handshake.name(with.self);
         handshake = new Handshake(with.secret.bytes);
         door = with.door.createServerSocket();
         try {

@@ -63,7 +63,7 @@ public final class TreeTypes {
     }
 
     private static <T> TreeType<T> checked(TreeType<T> type) {
-        TreeSchema unused = type.schema();
+        TreeSchema _ = type.schema();
         return type;
     }
 

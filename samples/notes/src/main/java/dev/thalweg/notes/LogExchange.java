@@ -99,7 +99,7 @@ final class LogExchange {
     private void readVersions(ReplicaLogs logs, List<String> left, Runnable then) {
         if (left.isEmpty()) {
             // Until the page is closed.
-            var unused = messenger.listen(this::received);
+            var _ = messenger.listen(this::received);
             tick();
             then.run();
             return;
@@ -113,7 +113,7 @@ final class LogExchange {
 
     private void tick() {
         announce();
-        var unused = timers.schedule(PERIOD, this::tick);
+        var _ = timers.schedule(PERIOD, this::tick);
     }
 
     /** Returns the replicas whose logs are stored here, including this one. */

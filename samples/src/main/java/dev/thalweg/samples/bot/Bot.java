@@ -60,7 +60,7 @@ public final class Bot {
     private void work() {
         document.<Subscription>read(container -> container.subscribe(event -> {
             if (event instanceof ContainerEvent.Sequenced && due.compareAndSet(false, true)) {
-                var unused = clock.schedule(this::look, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+                var _ = clock.schedule(this::look, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
             }
         }));
         System.out.println("looking after " + document.id());

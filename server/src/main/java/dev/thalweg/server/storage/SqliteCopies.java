@@ -32,7 +32,7 @@ final class SqliteCopies {
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
-            var unused = writer.change(writing -> writing.createWithKey(create, key));
+            var _ = writer.change(writing -> writing.createWithKey(create, key));
         } catch (StoreException e) {
             deleteUnfinished(writer, key, key);
             throw e;

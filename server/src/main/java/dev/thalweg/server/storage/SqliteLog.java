@@ -59,7 +59,7 @@ final class SqliteLog {
                             }
                         }
                     }
-                    var unused = page.add(uncommitted.between(document, range.after(), range.before()));
+                    var _ = page.add(uncommitted.between(document, range.after(), range.before()));
                     return page.messages();
                 });
         return messages == null ? List.of() : messages;

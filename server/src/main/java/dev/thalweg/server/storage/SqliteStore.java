@@ -120,7 +120,7 @@ public final class SqliteStore
         }
         complete(directory);
         SqliteStore store = new SqliteStore(directory, null, null, new SqliteReaders(file), UncommittedMessages.NONE);
-        var unused = store.documents(null, 1);
+        var _ = store.documents(null, 1);
         return store;
     }
 
@@ -147,7 +147,7 @@ public final class SqliteStore
 
     private static void requireAppendLog(Path directory, Path file) throws SQLException, IOException, StoreException {
         try (Connection connection = SqliteSchema.openForReading(file)) {
-            var unused = UncommittedMessages.begin(directory, connection);
+            var _ = UncommittedMessages.begin(directory, connection);
         }
     }
 
@@ -372,7 +372,7 @@ public final class SqliteStore
 
     @Override
     public void replaceLog(DocumentKey document, List<LoggedMessage> messages) throws StoreException {
-        var unused = writer().change(writing -> {
+        var _ = writer().change(writing -> {
             writing.replaceLog(document, messages);
             return true;
         });
@@ -389,7 +389,7 @@ public final class SqliteStore
 
     @Override
     public void forgetUploads(DocumentKey document, double before) throws StoreException {
-        var unused = writer().change(writing -> {
+        var _ = writer().change(writing -> {
             writing.forgetUploads(document, before);
             return true;
         });

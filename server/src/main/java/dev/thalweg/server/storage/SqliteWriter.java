@@ -72,7 +72,7 @@ final class SqliteWriter {
 
     /** Makes changes. The caller {@linkplain #commit commits} them, or {@linkplain #rollBack rolls them back} if it fails. */
     void write(List<StoreWrite> group) throws StoreException {
-        var unused = change("write", () -> {
+        var _ = change("write", () -> {
             for (StoreWrite write : group) {
                 apply(write);
             }
@@ -95,7 +95,7 @@ final class SqliteWriter {
 
     /** Makes those of some changes that the database has not committed. */
     void repeat(List<Append> appends) throws StoreException {
-        var unused = change("repeat the last operations", () -> {
+        var _ = change("repeat the last operations", () -> {
             for (Append append : appends) {
                 // A document that is missing was deleted afterwards.
                 if (exists(append.document())) {
@@ -115,7 +115,7 @@ final class SqliteWriter {
     }
 
     void commit() throws StoreException {
-        var unused = change("write", () -> {
+        var _ = change("write", () -> {
             connection.commit();
             return true;
         });
@@ -277,7 +277,7 @@ final class SqliteWriter {
 
     /** See {@link ManagedStore#replaceLog}. */
     void replaceLog(DocumentKey document, List<LoggedMessage> messages) throws StoreException {
-        var unused = change("replace the log of " + document, () -> {
+        var _ = change("replace the log of " + document, () -> {
             Known known = known(document);
             int first = messages.get(0).sequenceNumber();
             if (first <= known.head) {
@@ -313,7 +313,7 @@ final class SqliteWriter {
 
     /** See {@link ManagedStore#forgetUploads}. */
     void forgetUploads(DocumentKey document, double before) throws StoreException {
-        var unused = change("delete the times of uploads to " + document, () -> {
+        var _ = change("delete the times of uploads to " + document, () -> {
             if (exists(document)) {
                 SqliteCleaning.forgetUploads(connection, known(document).key, before);
             }

@@ -46,7 +46,7 @@ final class UncommittedMessages {
             if (contents != null && AppendLog.run(log) != contents.run()) {
                 // The service has committed these messages, perhaps after the transaction began.
                 connection.rollback();
-                var unused = SqliteSchema.isInUse(connection);
+                var _ = SqliteSchema.isInUse(connection);
                 return NONE;
             }
             if (contents != null && missing(connection, contents.afterDamage()).isEmpty()) {

@@ -89,7 +89,7 @@ final class WriterConnection {
     /** Returns why the database cannot be written, for example because another program has locked it, or null. */
     WriteHealth.@Nullable Problem probe() {
         try {
-            var unused = execute(connection -> {
+            var _ = execute(connection -> {
                 try (Statement statement = connection.createStatement()) {
                     return statement.executeUpdate("DELETE FROM document WHERE 0");
                 }
@@ -112,7 +112,7 @@ final class WriterConnection {
             current().write(group);
             return;
         }
-        var unused = attempt(writing -> {
+        var _ = attempt(writing -> {
             if (!log.fits(group)) {
                 writing.write(group);
                 commit(writing);
@@ -146,12 +146,12 @@ final class WriterConnection {
     /** Makes a change that calls {@link #write} and {@link #change} any number of times, and commits it once. */
     synchronized void together(Change<Boolean> changes) throws StoreException {
         if (together) {
-            var unused = changes.make(current());
+            var _ = changes.make(current());
             return;
         }
         // Otherwise a read would commit in the middle.
         empty();
-        var unused = change(writing -> {
+        var _ = change(writing -> {
             together = true;
             try {
                 return changes.make(writing);
@@ -177,7 +177,7 @@ final class WriterConnection {
     void commit() throws StoreException {
         if (uncommitted) {
             synchronized (this) {
-                var unused = attempt(writing -> {
+                var _ = attempt(writing -> {
                     commit(writing);
                     return true;
                 });
@@ -187,7 +187,7 @@ final class WriterConnection {
 
     /** Commits what is only in the log, and empties it. */
     synchronized void empty() throws StoreException {
-        var unused = attempt(writing -> {
+        var _ = attempt(writing -> {
             if (uncommitted) {
                 commit(writing);
             }

@@ -86,7 +86,7 @@ final class EditQueue {
         }
         calling.add(tenant);
         Map<PendingEdits.Key, PendingEdits> documents = Objects.requireNonNull(waiting.remove(tenant));
-        DocumentEdited next = documents.remove(documents.keySet().iterator().next()).merged();
+        DocumentEdited next = Objects.requireNonNull(documents.remove(documents.keySet().iterator().next())).merged();
         if (!documents.isEmpty()) {
             waiting.put(next.tenantId(), documents);
         }

@@ -57,7 +57,7 @@ final class NettyReferences {
 
     private static boolean isExiting() {
         try {
-            var unused = Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            var _ = Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
             return false;
         } catch (IllegalStateException exiting) {
             return true;

@@ -49,7 +49,7 @@ final class Observers implements ServerMonitor {
         listeners.add(queue);
         return () -> {
             listeners.remove(queue);
-            var unused = queue.stop();
+            var _ = queue.stop();
         };
     }
 

@@ -58,7 +58,7 @@ final class ServiceStart {
         EmbeddedService started = null;
         try {
             for (Consumer<? super DocumentEdited> listener : builder.listeners) {
-                var unused = observers.add(listener);
+                var _ = observers.add(listener);
             }
             if (cluster != null) {
                 require("a cluster", Map.of(ClusterAddress.CLASS, ClusterAddress.ARTIFACT));

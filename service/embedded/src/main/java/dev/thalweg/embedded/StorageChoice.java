@@ -40,7 +40,7 @@ final class StorageChoice {
     static StorageChoice folder(Path folder) {
         if (!Files.exists(folder)) {
             // A URL must not become a new folder.
-            var unused = Place.Folder.named(folder.toString());
+            var _ = Place.Folder.named(folder.toString());
         }
         return new StorageChoice(() -> Storage.folder(folder), false);
     }

@@ -244,7 +244,7 @@ public final class Tenant {
         try {
             archive().read(zip, this::requireStored);
             // The quota has not counted these writes.
-            var unused = context.server().usage(id);
+            var _ = context.server().usage(id);
         } catch (StoreException | ProtocolException e) {
             throw new IOException("cannot import into the tenant '" + id + "': " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {

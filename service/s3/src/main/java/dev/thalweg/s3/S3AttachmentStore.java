@@ -174,7 +174,7 @@ public final class S3AttachmentStore implements AttachmentStore {
 
     @Override
     public void delete(String key) throws IOException {
-        var unused = deleteCurrent(key);
+        var _ = deleteCurrent(key);
     }
 
     /* Returns whether the bucket has versions, and so has only added a delete marker. */

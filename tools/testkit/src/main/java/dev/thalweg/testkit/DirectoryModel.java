@@ -62,30 +62,26 @@ final class DirectoryModel implements StructureModel<SharedDirectory> {
         if (directory == null) {
             return null;
         }
-        switch (Calls.verb(call)) {
+        return switch (Calls.verb(call)) {
             case "set" -> {
                 directory.set(Calls.string(call, "k"), Calls.argument(call, "v"));
-                return null;
+                yield null;
             }
-            case "delete" -> {
-                return JsonValue.of(directory.delete(Calls.string(call, "k")));
-            }
+            case "delete" -> JsonValue.of(directory.delete(Calls.string(call, "k")));
             case "clear" -> {
                 directory.clear();
-                return null;
+                yield null;
             }
             case "mkdir" -> {
                 Directory made = directory.createSubDirectory(Calls.string(call, "n"));
                 if (made != directory.getSubDirectory(Calls.string(call, "n"))) {
                     throw new IllegalStateException(made.path() + " was created but does not exist");
                 }
-                return null;
+                yield null;
             }
-            case "rmdir" -> {
-                return JsonValue.of(directory.deleteSubDirectory(Calls.string(call, "n")));
-            }
+            case "rmdir" -> JsonValue.of(directory.deleteSubDirectory(Calls.string(call, "n")));
             default -> throw Calls.unknown(call);
-        }
+        };
     }
 
     @Override

@@ -60,20 +60,18 @@ final class MapModel implements StructureModel<SharedMap> {
 
     @Override
     public @Nullable JsonValue perform(SharedMap channel, JsonValue call) {
-        switch (Calls.verb(call)) {
+        return switch (Calls.verb(call)) {
             case "set" -> {
                 channel.set(Calls.string(call, "k"), Calls.argument(call, "v"));
-                return null;
+                yield null;
             }
-            case "delete" -> {
-                return JsonValue.of(channel.delete(Calls.string(call, "k")));
-            }
+            case "delete" -> JsonValue.of(channel.delete(Calls.string(call, "k")));
             case "clear" -> {
                 channel.clear();
-                return null;
+                yield null;
             }
             default -> throw Calls.unknown(call);
-        }
+        };
     }
 
     @Override

@@ -33,7 +33,7 @@ final class HasseDiagram<S extends Lattice<S>> {
         for (int i = 0; i < states.size() && states.size() > MOST; i++) {
             if (!held.test(states.get(i))) {
                 states.remove(i);
-                numbers.remove(i);
+                numbers.remove(/* index */ i);
                 i = states.size();
             }
         }

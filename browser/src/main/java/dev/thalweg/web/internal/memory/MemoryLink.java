@@ -241,14 +241,11 @@ public final class MemoryLink implements ServiceFactory {
             if (closed) {
                 return;
             }
-            if (event instanceof ServerEvent.Success success) {
-                listener.connected(success.connected());
-            } else if (event instanceof ServerEvent.Operations operations) {
-                listener.operations(operations.messages());
-            } else if (event instanceof ServerEvent.Nacks nacks) {
-                listener.nacked(nacks.nacks());
-            } else {
-                listener.signalled(((ServerEvent.Signalled) event).signal());
+            switch (event) {
+                case ServerEvent.Success success -> listener.connected(success.connected());
+                case ServerEvent.Operations operations -> listener.operations(operations.messages());
+                case ServerEvent.Nacks nacks -> listener.nacked(nacks.nacks());
+                default -> listener.signalled(((ServerEvent.Signalled) event).signal());
             }
         }
 

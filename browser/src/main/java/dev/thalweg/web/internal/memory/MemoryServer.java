@@ -125,7 +125,7 @@ final class MemoryServer {
     }
 
     private LoopbackLink link(int number, JsonObject user, List<String> scopes) {
-        return links.computeIfAbsent(number, unused -> service.link(user, scopes));
+        return links.computeIfAbsent(number, _ -> service.link(user, scopes));
     }
 
     private static int integer(JsonObject request, String name) throws ProtocolException {

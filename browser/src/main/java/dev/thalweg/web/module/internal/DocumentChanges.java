@@ -27,7 +27,7 @@ final class DocumentChanges {
 
     /** Includes the changes of a data structure. */
     void follow(SharedObject<?, ?> object) {
-        Subscription unused = object.subscribe(event -> {
+        Subscription _ = object.subscribe(event -> {
             if (!notifying) {
                 notifying = true;
                 timers.schedule(0, () -> {

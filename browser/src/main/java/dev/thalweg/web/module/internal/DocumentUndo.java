@@ -25,7 +25,7 @@ final class DocumentUndo {
         Container container = document.container();
         manager = new UndoRedoStackManager(container);
         withEditors = editors;
-        Subscription unused = container.subscribe(event -> {
+        Subscription _ = container.subscribe(event -> {
             // A restore can change each data structure, and must be undone as a whole.
             if (event instanceof ContainerEvent.QuorumChanged member && RestoreClient.is(member.client())) {
                 container.observeObjects(document::channel).cancel();
@@ -35,7 +35,7 @@ final class DocumentUndo {
 
     void track(JsChannel<?> channel) {
         if (manager != null) {
-            Subscription unused = withEditors ? channel.trackInDocument(manager)
+            Subscription _ = withEditors ? channel.trackInDocument(manager)
                     : Structures.track(manager, channel.object());
         }
     }

@@ -96,7 +96,7 @@ public class JsContainer {
         writes = new PendingWrites(container);
         changes = new DocumentChanges(platform.timers());
         unsent = new UnsentWork(this, container);
-        Subscription unused = container.subscribe(event -> {
+        Subscription _ = container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed closed) {
                 pending.fail(closed.failure());
                 changes.end(Errors.of(closed.failure()));
@@ -610,7 +610,7 @@ public class JsContainer {
     /* Data structures that this program has not accessed cannot change what it shows. */
     private DocumentChanges following() {
         if (!followed) {
-            var unused = getInitialObjects();
+            var _ = getInitialObjects();
             followed = true;
             channels.keySet().forEach(changes::follow);
         }

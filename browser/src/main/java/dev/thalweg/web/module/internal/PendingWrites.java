@@ -34,7 +34,7 @@ public final class PendingWrites {
 
     PendingWrites(Container container) {
         this.container = container;
-        Subscription unused = container.subscribe(event -> {
+        Subscription _ = container.subscribe(event -> {
             if (event instanceof ContainerEvent.ConnectionChanged) {
                 check();
             }

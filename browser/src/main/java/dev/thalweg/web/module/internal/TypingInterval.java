@@ -33,7 +33,7 @@ final class TypingInterval {
         Subscription page = PageEvents
                 .onVisibility((hidden, ending) -> ContainerRuntime.of(container).batchOrder()
                         .setTypingInterval(hidden ? 0 : millis));
-        Subscription unused = container.subscribe(event -> {
+        Subscription _ = container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed) {
                 page.cancel();
             }

@@ -66,7 +66,7 @@ final class WorkHooks {
     static void install(JsClient client, JsContainer document) {
         WorkHooks hooks = new WorkHooks(client, document);
         document.client = client;
-        Subscription unused = document.container().subscribe(event -> {
+        Subscription _ = document.container().subscribe(event -> {
             if (event instanceof ContainerEvent.Dirty || event instanceof ContainerEvent.Saved
                     || event instanceof ContainerEvent.Closed || event instanceof ContainerEvent.Attached) {
                 hooks.report();

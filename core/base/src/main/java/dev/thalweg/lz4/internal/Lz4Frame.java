@@ -87,7 +87,7 @@ public final class Lz4Frame {
      */
     public static int length(byte[] frame, int limit) throws ProtocolException {
         Lz4Output counter = new Lz4Output.Counter(limit);
-        var unused = read(frame, counter);
+        var _ = read(frame, counter);
         return counter.size();
     }
 

@@ -22,7 +22,6 @@ public final class AuthorNames {
     }
 
     /** Does the same for all tags in the attributes of a character. */
-    @SuppressWarnings("ReferenceEquality")
     public static JsonObject inTags(JsonObject attributes, JsonObject user) {
         JsonObject result = attributes;
         for (int i = 0; i < attributes.size(); i++) {

@@ -123,7 +123,7 @@ final class ConflictingBatches {
 
     /** Called for each operation of the messages, in their order. */
     void sequenced(JsonValue envelope, int sequenceNumber) {
-        var unused = follow(envelope, 0, sequenceNumber);
+        var _ = follow(envelope, 0, sequenceNumber);
     }
 
     /* Returns what an operation undoes. A counter learns the sequence number only of an increment that it has sent. */
@@ -133,7 +133,7 @@ final class ConflictingBatches {
             return undoes;
         }
         List<Integer> opposite = increments(envelope, -amount.value());
-        int start = undoes == Integer.MAX_VALUE && !opposite.isEmpty() ? opposite.remove(opposite.size() - 1) : undoes;
+        int start = undoes == Integer.MAX_VALUE && !opposite.isEmpty() ? opposite.removeLast() : undoes;
         // The redo of an undo stays or goes with that.
         increments(envelope, amount.value()).add(start > 0 ? start : sequenceNumber);
         return start;

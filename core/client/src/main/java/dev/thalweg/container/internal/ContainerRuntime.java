@@ -309,7 +309,7 @@ public final class ContainerRuntime implements Container {
     /** Lets the work for {@link #onReturnedWork} wait for its listener, unless this is a draft. */
     public void collectReturnedWork() {
         if (!isStored() && !draft) {
-            var unused = UnstoredReturns.of(this);
+            var _ = UnstoredReturns.of(this);
         }
     }
 

@@ -80,7 +80,7 @@ final class EditTransfer implements PendingOp.Owner {
                 if (channel.pendingCount() > 0 && ChannelDriver.positional(channel.object()) != null
                         && isUnchanged(container, channel)) {
                     // No edit has arrived, so an undo can be dropped whose content another client has brought back.
-                    var unused = previous.restores.reconcile(channel);
+                    var _ = previous.restores.reconcile(channel);
                 }
             }
         });
@@ -302,8 +302,8 @@ final class EditTransfer implements PendingOp.Owner {
         }
     }
 
+    /* Compares by identity: two pending operations can be equal. */
     @Override
-    @SuppressWarnings("ReferenceEquality") // Two pending operations can be equal.
     public void resubmit(PendingOp operation) {
         ContainerRuntime next = replacing.next;
         if (next != null && operation instanceof PendingOp.Repeated sent && sent.edit() instanceof PendingOp.Edit undo

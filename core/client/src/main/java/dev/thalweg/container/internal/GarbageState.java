@@ -31,7 +31,7 @@ public record GarbageState(Map<String, Double> since, boolean complete) {
         Map<String, Double> since = new LinkedHashMap<>();
         try {
             JsonObject json = JsonCasts.object(JsonValue.parse(text == null ? "{}" : text), BLOB);
-            var unused = json.integer("sequenceNumber", sequenceNumber, sequenceNumber);
+            var _ = json.integer("sequenceNumber", sequenceNumber, sequenceNumber);
             JsonObject times = json.object("since");
             for (int i = 0; i < times.size(); i++) {
                 since.put(times.name(i), JsonCasts.number(times.value(i), times.name(i)));

@@ -85,11 +85,11 @@ public final class IncomingRestores {
             SharedObject<?, ?> object = edited(channel);
             if (object != null && ChannelDriver.positional(object) instanceof Survivors.Source source) {
                 source.sequences().forEach(sequence -> sequence.copies.shared = true);
-                var unused = ChannelDriver.reconcile(object);
+                var _ = ChannelDriver.reconcile(object);
                 source.sequences().forEach(sequence -> sequence.copies.shared = false);
             } else if (container.store != null) {
                 // The store is about to forget what was concurrent to an undo. No position depends on that undo.
-                var unused = reconcile(channel);
+                var _ = reconcile(channel);
             }
         }
     }

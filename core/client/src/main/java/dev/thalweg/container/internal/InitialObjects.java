@@ -92,7 +92,7 @@ public final class InitialObjects {
 
     /** Throws an {@link IllegalArgumentException} unless the document has an object of a type. */
     void require(String key, ChannelType<?> type) {
-        var unused = Loader.typed(objects.get(key), "initial object " + key, type);
+        var _ = Loader.typed(objects.get(key), "initial object " + key, type);
     }
 
     /** Returns the objects with the placeholders, which are created when they are first needed. */

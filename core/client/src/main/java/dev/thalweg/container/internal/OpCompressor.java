@@ -12,6 +12,7 @@ import dev.thalweg.lz4.internal.Lz4Frame;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.storage.internal.Blobs;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +83,7 @@ public final class OpCompressor {
             }
             messages.add(OutboundMessage.of(MessageType.OP, chunked + "}}", id == total && named ? metadata : null));
         }
-        return messages;
+        return Collections.unmodifiableList(messages);
     }
 
     /** Returns whether contents are compressed. Some services drop the {@code compression} member of the message. */

@@ -402,7 +402,7 @@ public final class Submissions implements BatchOrder {
         if (container.store != null) {
             container.store.resubmit();
         } else {
-            var unused = container.restores.reconcile();
+            var _ = container.restores.reconcile();
             transmitAll(rebase());
         }
         notifyIfSaved();

@@ -115,6 +115,6 @@ public final class UnstoredReturns implements Returns.Keeper {
 
     @Override
     public void continueIn(ContainerRuntime next) {
-        var unused = new UnstoredReturns(next, returned);
+        var _ = new UnstoredReturns(next, returned);
     }
 }

@@ -271,7 +271,6 @@ final class Withdrawing {
     }
 
     /* Makes a batch pending again, or returns false if it needs a withdrawn one. */
-    @SuppressWarnings("ReferenceEquality")
     private boolean keep(PendingBatch batch, List<Integer> indexes) {
         List<PendingOp> kept = new ArrayList<>(allocations);
         for (int i = 0; i < indexes.size(); i++) {

@@ -84,7 +84,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     void follow(ContainerReplica replica, int point) throws X, ProtocolException, HistoryException {
         while (replica.sequenceNumber() < point) {
             for (SequencedMessage message : Points.messages(source, replica.sequenceNumber(), point)) {
-                var unused = replica.apply(message);
+                var _ = replica.apply(message);
                 requireUsable(replica, message);
             }
         }
@@ -149,7 +149,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
             throw new HistoryException(400, "from must not be after to, were " + from + " and " + to);
         }
         if (from == to) {
-            var unused = Points.base(source, from);
+            var _ = Points.base(source, from);
             return JsonObject.of("edits", JsonArray.EMPTY);
         }
         if (from < source.oldest()) {

@@ -33,7 +33,7 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
         if (Lineage.isNeeded(earlier.container())) {
             require();
             if (follower != null) {
-                var unused = follow(replay.source().head());
+                var _ = follow(replay.source().head());
             }
         }
     }
@@ -77,7 +77,7 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
         try {
             // What has been erased since the request must not come back.
             if (point < sequenceNumber && !isNamed()) {
-                var unused = Points.messages(replay.source(), point, point + 1);
+                var _ = Points.messages(replay.source(), point, point + 1);
             }
         } catch (HistoryException e) {
             if (e.status() != 503) {

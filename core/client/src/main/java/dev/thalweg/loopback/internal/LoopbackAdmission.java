@@ -23,6 +23,7 @@ import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.sequencing.internal.Ticket;
 import dev.thalweg.storage.internal.SummaryStore;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
                 : check(document, messages, LoopbackService.require(connection.client()), rules)
                         .nack(message.clientSequenceNumber());
         if (nack == null) {
-            return tickets;
+            return Collections.unmodifiableList(tickets);
         }
         takeBack.run();
         connection.refused = true;

@@ -90,7 +90,7 @@ final class StringRestore {
     }
 
     /* The edits go from the start to the end, so all before a position is as it was, and the positions are the earlier ones. */
-    @SuppressWarnings("ReferenceEquality") // The positions of a segment share one object.
+    /* Compares by identity: the positions of a segment share one object. */
     private void compare(Characters wanted, Characters present) {
         int start = 0;
         int next = 0;

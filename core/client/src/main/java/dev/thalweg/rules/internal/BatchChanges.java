@@ -158,7 +158,7 @@ public final class BatchChanges {
 
     /** Sets what has happened to the nodes of a part. */
     void tree(String part, EditedTree edited) {
-        trees.computeIfAbsent(part, unused -> new Tree(edited)).edited = edited;
+        trees.computeIfAbsent(part, _ -> new Tree(edited)).edited = edited;
     }
 
     /** Returns the data structure of one of these changes if it is the part itself, or null if it is behind a handle. */

@@ -64,7 +64,7 @@ public final class ChangeRecorder implements ReplicaObserver {
     private ChangeRecorder(ContainerReplica replica) {
         this.replica = replica;
         container = replica.container();
-        Subscription unused = container.observeObjects(this::add);
+        Subscription _ = container.observeObjects(this::add);
         findParts();
         root = target(ROOT_DIRECTORY);
     }
@@ -136,7 +136,7 @@ public final class ChangeRecorder implements ReplicaObserver {
         recorder.reset();
         recorder.indexed = true;
         replica.observe(recorder);
-        Subscription unused = recorder.container.subscribe(recorder::on);
+        Subscription _ = recorder.container.subscribe(recorder::on);
         return recorder;
     }
 
@@ -256,7 +256,7 @@ public final class ChangeRecorder implements ReplicaObserver {
     }
 
     private Target store(String id) {
-        return stores.computeIfAbsent(id, unused -> new Target());
+        return stores.computeIfAbsent(id, _ -> new Target());
     }
 
     private void findParts() {
@@ -299,7 +299,7 @@ public final class ChangeRecorder implements ReplicaObserver {
             root = target(ROOT_DIRECTORY);
         }
         Set<Target> exposed = stored.isEmpty() ? Set.of() : HandleIndex.reachable(stored);
-        exposed.forEach(target -> found.computeIfAbsent(target, unused -> new Findings()));
+        exposed.forEach(target -> found.computeIfAbsent(target, _ -> new Findings()));
         List<Target> placed = new ArrayList<>(0);
         found.forEach((target, own) -> {
             if (target instanceof Structure structure && report(structure, own, exposed.contains(target))) {

@@ -47,7 +47,7 @@ final class Describers {
     }
 
     private static Describer map(SharedMap map, ChangeSink sink) {
-        Subscription unused = map.subscribe(event -> {
+        Subscription _ = map.subscribe(event -> {
             if (event instanceof MapEvent.ValueChanged changed) {
                 sink.replaced(changed.key(), List.of(changed.key()), changed.previous(), map.get(changed.key()));
             }
@@ -57,7 +57,7 @@ final class Describers {
 
     private static Describer cell(SharedCell cell, ChangeSink sink) {
         Value[] known = {Value.of(cell.get())};
-        Subscription unused = cell.subscribe(event -> {
+        Subscription _ = cell.subscribe(event -> {
             sink.replaced("", List.of(), known[0].get(), cell.get());
             known[0] = Value.of(cell.get());
         });
@@ -66,7 +66,7 @@ final class Describers {
 
     private static Describer counter(SharedCounter counter, ChangeSink sink) {
         JsonValue[] known = {JsonValue.of((double) counter.value())};
-        Subscription unused = counter.subscribe(event -> {
+        Subscription _ = counter.subscribe(event -> {
             JsonValue value = JsonValue.of((double) ((CounterEvent.Incremented) event).newValue());
             sink.replaced("", List.of(), known[0], value);
             known[0] = value;
@@ -78,7 +78,7 @@ final class Describers {
     private static Describer registers(SharedOrMap map, ChangeSink sink) {
         Map<String, JsonValue> known = new LinkedHashMap<>();
         map.keys().forEach(key -> known.put(key, map.register(key)));
-        Subscription unused = map.subscribe(event -> {
+        Subscription _ = map.subscribe(event -> {
             JsonValue value = map.register(event.key());
             JsonValue before = value == null ? known.remove(event.key()) : known.put(event.key(), value);
             if (!Objects.equals(before, value)) {
@@ -98,7 +98,7 @@ final class Describers {
         Directories(SharedDirectory root, ChangeSink sink) {
             this.root = root;
             add(root);
-            Subscription unused = root.subscribe(event -> on(event, sink));
+            Subscription _ = root.subscribe(event -> on(event, sink));
         }
 
         private void add(Directory directory) {

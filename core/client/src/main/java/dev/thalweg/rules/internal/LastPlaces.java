@@ -53,7 +53,7 @@ public final class LastPlaces {
             places.read(stored == null ? JsonObject.EMPTY : stored);
             return;
         }
-        Subscription unused = replica.container().subscribe(event -> {
+        Subscription _ = replica.container().subscribe(event -> {
             places.limited |= event instanceof ContainerEvent.QuorumChanged member && isLimited(member.client());
             if (places.limited || event instanceof ContainerEvent.DataStoreAttached
                     || event instanceof ContainerEvent.ChannelAttached) {

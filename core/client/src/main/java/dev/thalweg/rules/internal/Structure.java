@@ -33,7 +33,7 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
         this.handle = handle;
         this.object = object;
         describer = Describers.of(object, this);
-        Subscription unused = object.driver().observe(this);
+        Subscription _ = object.driver().observe(this);
         content(new ChangeSink() {
             @Override
             public void stored(Object place, JsonValue value, int times, Supplier<List<String>> path) {

@@ -16,7 +16,7 @@ final class SuggestionAuthors {
             JsonObject tag = SuggestionKeys.tag(attributes, attributes.name(i));
             if (tag != null) {
                 String id = SuggestionKeys.id(tag);
-                Map<String, Integer> authors = characters.computeIfAbsent(id, unused -> new HashMap<>(2));
+                Map<String, Integer> authors = characters.computeIfAbsent(id, _ -> new HashMap<>(2));
                 authors.merge(SuggestionKeys.author(tag), times, (old, more) -> old + more == 0 ? null : old + more);
                 if (authors.isEmpty()) {
                     characters.remove(id);

@@ -93,7 +93,7 @@ final class DirectoryWithdrawal extends Withdrawal<DirectoryOperation, Directory
         return true;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Two pending operations can be equal.
+    /* Compares by identity: two pending operations can be equal. */
     private int indexOf(DirectoryOperation operation) {
         int index = targets.size() - 1;
         while (targets.get(index).operation != operation) {

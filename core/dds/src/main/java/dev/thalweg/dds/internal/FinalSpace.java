@@ -114,7 +114,7 @@ public final class FinalSpace implements IdCompressor {
     public double finalId(String session, int number) throws ProtocolException {
         Session known = asked != null && session.equals(asked.uuid) ? asked : sessions.get(key(session));
         if (known != null && known != asked) {
-            var unused = uuid(known);
+            var _ = uuid(known);
             asked = known;
         }
         Cluster cluster = known == null ? null : known.last;

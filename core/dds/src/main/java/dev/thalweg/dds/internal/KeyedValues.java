@@ -324,7 +324,7 @@ public final class KeyedValues<E extends ChannelEvent> {
         events.add(wording.cleared(true));
         visit((key, value) -> events.add(wording.changed(key, value, true)));
         size = 0;
-        return events;
+        return Collections.unmodifiableList(events);
     }
 
     /** Returns the events for a remote clear, which deletes the visible keys without pending operations. */

@@ -135,7 +135,6 @@ public final class OptimisticState<S extends Lattice<S>> {
     }
 
     /* Two deltas may be equal, so they are compared by identity. */
-    @SuppressWarnings("ReferenceEquality")
     private static <S> Pending<S> due(@Nullable Pending<S> due, S delta) {
         if (due == null || due.delta != delta) {
             throw new IllegalStateException(due == null ? "no delta is pending" : "a different delta is due");

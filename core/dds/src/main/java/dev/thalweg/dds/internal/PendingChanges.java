@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * Operations are acknowledged oldest first and rolled back newest first, so the first or last entry of a key is always
  * the affected one. Operations are compared by identity to verify this.
  */
-@SuppressWarnings("ReferenceEquality")
 final class PendingChanges {
     /** A part of the list that ends with a clear, or the open part at the end. */
     private static final class Span {

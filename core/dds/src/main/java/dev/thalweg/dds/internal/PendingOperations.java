@@ -57,7 +57,6 @@ public final class PendingOperations<O extends ChannelOperation> {
      *
      * @throws IllegalStateException if {@code operation} is not the object {@code due}
      */
-    @SuppressWarnings("ReferenceEquality")
     public static void requireDue(@Nullable ChannelOperation due, ChannelOperation operation) {
         if (due != operation) {
             throw new IllegalStateException(

@@ -64,7 +64,7 @@ public class Withdrawal<O extends ChannelOperation, E extends ChannelEvent> {
     }
 
     /** Keeps the next operation. Returns it or its replacement, or null if it needs one that was removed. */
-    @SuppressWarnings("ReferenceEquality") // Two pending operations can be equal.
+    /* Compares by identity: two pending operations can be equal. */
     public final @Nullable ChannelOperation keep(int index) {
         Entry<O, E> entry = entries.get(index);
         for (Object operation : reverting) {
@@ -111,7 +111,6 @@ public class Withdrawal<O extends ChannelOperation, E extends ChannelEvent> {
     }
 
     /** Ends the withdrawal. Returns the task that notifies the observer and the listeners. */
-    @SuppressWarnings("ReferenceEquality")
     public final Runnable finish() {
         List<E> all = new ArrayList<>();
         for (int i = entries.size() - 1; i >= 0; i--) {

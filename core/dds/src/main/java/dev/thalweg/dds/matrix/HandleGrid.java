@@ -61,12 +61,12 @@ final class HandleGrid {
         int low = spread(row) << 1 | spread(column);
         Node leaf = root.child(spread(row >>> 16) << 1 | spread(column >>> 16)).child(low >>> 24)
                 .child(low >>> 16 & 255).child(low >>> 8 & 255);
-        var unused = leaf.get(low & 255);
+        var _ = leaf.get(low & 255);
         leaf.elements.set(low & 255, value);
     }
 
     JsonArray toJson() {
-        var unused = root.get(0);
+        var _ = root.get(0);
         return root.toJson();
     }
 

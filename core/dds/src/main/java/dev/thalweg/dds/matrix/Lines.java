@@ -42,7 +42,7 @@ final class Lines extends Units {
     /** Returns the written lines from one index to before another, in order. */
     List<Line> written(int start, int end) {
         if (written == null) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Line> lines = new ArrayList<>();
         written.forEach(start, end, (index, line) -> lines.add((Line) line));

@@ -39,7 +39,7 @@ final class MatrixChanges implements Describer {
             written = new Place(row, column);
             previous = Cells.shown(Cells.get(row, column));
         };
-        Subscription unused = matrix.subscribe(event -> {
+        Subscription _ = matrix.subscribe(event -> {
             if (event instanceof MatrixEvent.CellChanged cell && written != null) {
                 cell(sink, written, path(cell.row(), cell.col()), previous, cell.value());
             }

@@ -87,20 +87,23 @@ final class MatrixCodec {
 
     private static void read(JsonObject edit, Axis axis, List<SequenceEdit> edits) throws ProtocolException {
         int type = edit.integer("type", Integer.MIN_VALUE, Integer.MAX_VALUE);
-        if (type == GROUP) {
-            for (JsonValue member : edit.array("ops").values()) {
-                read(JsonCasts.object(member, "a member of a group"), axis, edits);
+        switch (type) {
+            case GROUP -> {
+                for (JsonValue member : edit.array("ops").values()) {
+                    read(JsonCasts.object(member, "a member of a group"), axis, edits);
+                }
             }
-        } else if (type == INSERT) {
-            int count = count(edit.require("seg"));
-            if (count > 0) {
-                edits.add(axis.insertion(position(edit, "pos1"), count, Original.read(edit)));
+            case INSERT -> {
+                int count = count(edit.require("seg"));
+                if (count > 0) {
+                    edits.add(axis.insertion(position(edit, "pos1"), count, Original.read(edit)));
+                }
             }
-        } else if (type == REMOVE) {
-            edits.add(new SequenceEdit.Remove(position(edit, "pos1"),
+            case REMOVE -> edits.add(new SequenceEdit.Remove(position(edit, "pos1"),
                     edit.has("pos2") ? position(edit, "pos2") : Integer.MAX_VALUE));
-        } else if (type == SET || type == OBLITERATE || type == SIDED_OBLITERATE) {
-            throw new ProtocolException("an edit of " + axis.noun() + "s cannot have the type " + type);
+            case SET, OBLITERATE, SIDED_OBLITERATE -> throw new ProtocolException(
+                    "an edit of " + axis.noun() + "s cannot have the type " + type);
+            default -> {}
         }
     }
 

@@ -169,7 +169,7 @@ final class MatrixSummary {
                     }
                 });
             } else {
-                var unused = cells.value();
+                var _ = cells.value();
             }
         }
         cells.end();

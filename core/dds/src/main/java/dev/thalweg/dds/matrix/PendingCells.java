@@ -198,7 +198,7 @@ final class PendingCells {
                 last.write = write;
                 last.fills = write.fills();
                 last.reverts = true;
-                var unused = kernel.resubmit(last);
+                var _ = kernel.resubmit(last);
             }
         }
         return last;

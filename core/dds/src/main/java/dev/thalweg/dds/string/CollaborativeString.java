@@ -36,7 +36,7 @@ final class CollaborativeString extends AbstractText {
         this.string = string;
         this.replica = replica;
         events.recorder = delta -> delta.edits().forEach(edit -> record(change(edit), delta.local()));
-        Subscription unused = string.subscribe(event -> {
+        Subscription _ = string.subscribe(event -> {
             if (event.local()) {
                 deliver();
             } else {

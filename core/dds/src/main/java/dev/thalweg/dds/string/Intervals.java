@@ -68,7 +68,7 @@ final class Intervals {
         }
 
         /** Returns the index of a pending change that is about to be replaced or removed. */
-        @SuppressWarnings("ReferenceEquality") // Two pending edits can be equal.
+        /* Compares by identity: two pending edits can be equal. */
         int take(IntervalEdit edit) {
             applied = 0;
             lastFound %= pending.size();

@@ -32,7 +32,7 @@ final class StringChanges implements Describer, SequenceObserver {
         this.kernel = kernel;
         this.sink = sink;
         kernel.sequence().observe(this);
-        Subscription unused = string.subscribe(event -> {
+        Subscription _ = string.subscribe(event -> {
             if (event instanceof StringEvent.IntervalChanged changed) {
                 finish();
                 interval(sink, changed.label(), changed.previous(), changed.interval());

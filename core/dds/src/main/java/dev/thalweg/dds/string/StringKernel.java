@@ -166,7 +166,7 @@ final class StringKernel
     @Override
     public Reconciled<StringEvent> reconcile() {
         boolean changed = Reconciliation.run(sequence());
-        var unused = events.end(false);
+        var _ = events.end(false);
         return new Reconciled<>(changed, events::take);
     }
 

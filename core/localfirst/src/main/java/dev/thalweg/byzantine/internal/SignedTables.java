@@ -81,7 +81,7 @@ public final class SignedTables implements SignedDocument {
     @Override
     public List<Stretch> since(int first) {
         if (tables.graph().find(new EventId(agent(), first)) < 0) {
-            return List.of();
+            return new ArrayList<>();
         }
         Map<String, Integer> vector = new HashMap<>(tables.versionVector());
         vector.put(agent(), first);

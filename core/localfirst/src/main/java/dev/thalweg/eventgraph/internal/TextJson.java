@@ -76,23 +76,19 @@ public final class TextJson {
     private static TextOperation read(JsonValue json) throws ProtocolException {
         JsonObject operation = JsonCasts.object(json, "an op");
         String type = operation.string("type");
-        switch (type) {
+        return switch (type) {
             case "insert" -> {
                 String text = operation.string("text");
                 if (text.isEmpty()) {
                     throw new ProtocolException("an insert op has an empty text");
                 }
-                return new TextOperation.Insert(operation.integer("pos", 0, EventGraph.MAX_EVENTS), text);
+                yield new TextOperation.Insert(operation.integer("pos", 0, EventGraph.MAX_EVENTS), text);
             }
-            case "delete" -> {
-                return new TextOperation.Delete(operation.integer("pos", 0, EventGraph.MAX_EVENTS),
-                        operation.integer("len", 1, EventGraph.MAX_EVENTS));
-            }
-            case "mark" -> {
-                return new TextOperation.Mark(TextMark.read(operation));
-            }
+            case "delete" -> new TextOperation.Delete(operation.integer("pos", 0, EventGraph.MAX_EVENTS),
+                    operation.integer("len", 1, EventGraph.MAX_EVENTS));
+            case "mark" -> new TextOperation.Mark(TextMark.read(operation));
             default -> throw new ProtocolException("an op of a text must be insert, delete or mark, was " + type);
-        }
+        };
     }
 
     /** Writes a change in the delta format of editors: {@code [{"retain":n}, {"insert":"…"}, {"delete":n}]}. */

@@ -195,7 +195,7 @@ public final class StoredDocument<C> implements DeviceStore.Open {
 
     private void inherit(TextReplica replica) {
         try {
-            var unused = document.merge(replica.encode());
+            var _ = document.merge(replica.encode());
         } catch (ProtocolException e) {
             setAside(replica);
         }
@@ -391,7 +391,7 @@ public final class StoredDocument<C> implements DeviceStore.Open {
             if (its.generation < state.generation
                     || (!its.address.isEmpty() && state.check(its.address, its.service) != null)) {
                 Replica<C> other = document.empty();
-                var unused = other.merge(record.contents);
+                var _ = other.merge(record.contents);
                 setAside(other);
                 return;
             }

@@ -106,7 +106,7 @@ public final class TableEditor extends Editor<List<RowChange>> {
     }
 
     private static void requireValid(String table, String row, JsonObject values) {
-        var unused = new RowOperation.Insert(table, row, values);
+        var _ = new RowOperation.Insert(table, row, values);
         requireSendable(JsonArray.of(JsonValue.of(table), JsonValue.of(row), values), "the row with its id");
     }
 }

@@ -39,7 +39,7 @@ public final class TextReplica extends GraphReplica<TextDocument, RichChange> {
     @Override
     public @Nullable RichChange merge(byte[] events) throws ProtocolException {
         if (text == null) {
-            var unused = document.merge(events);
+            var _ = document.merge(events);
             return null;
         }
         return text.merge(events).change();

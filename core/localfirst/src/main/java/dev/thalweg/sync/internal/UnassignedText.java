@@ -104,7 +104,7 @@ final class UnassignedText {
         TextReplica document = new TextReplica(Replica.newName(store.ids));
         for (JournalEntry entry : entries) {
             try {
-                var unused = document.merge(entry instanceof JournalEntry.Intact intact ? intact.bytes() : new byte[0]);
+                var _ = document.merge(entry instanceof JournalEntry.Intact intact ? intact.bytes() : new byte[0]);
             } catch (ProtocolException e) {
                 damage.accept("record " + entry.version() + " of " + stream + " is damaged");
             }

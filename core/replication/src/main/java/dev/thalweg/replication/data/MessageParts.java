@@ -5,6 +5,7 @@ import dev.thalweg.bytes.internal.Sha256;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class MessageParts {
             System.arraycopy(message, from, part, HEAD, length);
             parts.add(part);
         }
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 
     /**

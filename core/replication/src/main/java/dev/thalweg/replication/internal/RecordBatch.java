@@ -39,7 +39,7 @@ final class RecordBatch {
         List<Integer> starts = new ArrayList<>();
         for (int at = 0; at < bytes.length; at += HEADER + get(bytes, at)) {
             if (bytes.length - at < HEADER || get(bytes, at) < 0 || get(bytes, at) > bytes.length - at - HEADER) {
-                return List.of();
+                return new ArrayList<>();
             }
             starts.add(at);
         }

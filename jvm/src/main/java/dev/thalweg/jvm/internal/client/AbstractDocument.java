@@ -547,7 +547,7 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
             if (ended() || disconnected || discarding || !hasEditsToSend()) {
                 finished.run();
             } else {
-                var unused = this.<@Nullable Void>future(this::whenDecided)
+                var _ = this.<@Nullable Void>future(this::whenDecided)
                         .whenComplete((nothing, error) -> finished.run());
             }
         });

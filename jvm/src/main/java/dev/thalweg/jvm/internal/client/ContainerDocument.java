@@ -94,7 +94,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
         Subscription unusedObjects = opened.observeObjects(object -> {
             Subscription unusedChanges = object.subscribe(event -> changed());
         });
-        Subscription unused = opened.subscribe(event -> {
+        Subscription _ = opened.subscribe(event -> {
             if (opened == container) {
                 on(event);
             }
@@ -527,7 +527,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
         }
 
         private void listen() {
-            Subscription unused = all.subscribe(event -> {
+            Subscription _ = all.subscribe(event -> {
                 if (!(event instanceof PresenceEvent.ValueChanged value) || value.name().equals(name)) {
                     changed();
                 }

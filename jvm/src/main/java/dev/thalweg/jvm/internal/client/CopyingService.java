@@ -20,7 +20,7 @@ record CopyingService(ServiceFactory source, ClientThread sourceThread, ServiceF
 
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
-        var unused = targetThread.<String>ask(created -> target.create(documentId, summary, created))
+        var _ = targetThread.<String>ask(created -> target.create(documentId, summary, created))
                 .whenComplete((id, error) -> sourceThread.execute(() -> {
                     if (error == null) {
                         outcome.succeeded(id);

@@ -164,7 +164,7 @@ public final class DocumentManager {
             @Override
             public void failed(Failure failure) {
                 if (failure.code() == 503 && number < ATTEMPTS) {
-                    var unused = platform.platform().timers().schedule(RETRY_MILLIS,
+                    var _ = platform.platform().timers().schedule(RETRY_MILLIS,
                             () -> attempt(request, number + 1, outcome));
                 } else {
                     outcome.failed(failure);

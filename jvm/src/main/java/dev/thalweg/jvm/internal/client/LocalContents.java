@@ -120,7 +120,7 @@ public interface LocalContents<T, C> {
             TextUndoManager manager = Objects.requireNonNull(undo);
             int savepoint = manager.savepoint();
             return () -> {
-                var unused = value().rollBack(manager, savepoint);
+                var _ = value().rollBack(manager, savepoint);
             };
         }
 
@@ -132,7 +132,7 @@ public interface LocalContents<T, C> {
         @Override
         public boolean revert(boolean redo) {
             int before = replica.size();
-            var unused = redo ? value().redo(Objects.requireNonNull(undo)) : value().undo(Objects.requireNonNull(undo));
+            var _ = redo ? value().redo(Objects.requireNonNull(undo)) : value().undo(Objects.requireNonNull(undo));
             return replica.size() > before;
         }
     }

@@ -183,7 +183,7 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
 
     @Override
     void apply(Consumer<? super T> edits) {
-        var unused = step(() -> {
+        var _ = step(() -> {
             // Events cannot be taken out of a replica, so their reverse leaves together with them.
             Runnable rollBack = contents.savepoint();
             try {

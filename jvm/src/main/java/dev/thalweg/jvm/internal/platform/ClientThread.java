@@ -142,7 +142,7 @@ public final class ClientThread implements AutoCloseable {
         loop.execute(() -> {
             List.copyOf(sockets.keySet()).forEach(JvmSocket::close);
             CompletableFuture<?>[] farewells = sockets.values().toArray(CompletableFuture[]::new);
-            var unused = CompletableFuture.allOf(farewells).orTimeout(CLOSE_MILLIS, TimeUnit.MILLISECONDS)
+            var _ = CompletableFuture.allOf(farewells).orTimeout(CLOSE_MILLIS, TimeUnit.MILLISECONDS)
                     .whenComplete((nothing, error) -> loop.execute(() -> {
                         // Their outcomes are called before the thread ends.
                         requests.close();
@@ -171,7 +171,7 @@ public final class ClientThread implements AutoCloseable {
         CompletableFuture<T> future = new ClientFuture<>(loop);
         Runnable failing = () -> future.completeExceptionally(new ServiceException(CLOSED));
         pending.add(failing);
-        var unused = future.whenComplete((result, error) -> pending.remove(failing));
+        var _ = future.whenComplete((result, error) -> pending.remove(failing));
         return future;
     }
 
@@ -249,7 +249,7 @@ public final class ClientThread implements AutoCloseable {
         JvmSocket socket = new JvmSocket(loop, listener);
         sockets.put(socket, socket.ended().thenRun(() -> loop.execute(() -> sockets.remove(socket))));
         try {
-            var unused = http().newWebSocketBuilder().connectTimeout(CONNECT_TIMEOUT)
+            var _ = http().newWebSocketBuilder().connectTimeout(CONNECT_TIMEOUT)
                     .buildAsync(URI.create(url), socket).whenComplete((opened, error) -> {
                         if (error != null) {
                             socket.failed(error);

@@ -92,7 +92,7 @@ public final class JvmHttp implements BinaryHttp {
         timeout.watch(exchange);
         Runnable cancelling = () -> exchange.cancel(true);
         pending.add(cancelling);
-        var unused = exchange.whenComplete((response, error) -> loop.execute(() -> {
+        var _ = exchange.whenComplete((response, error) -> loop.execute(() -> {
             pending.remove(cancelling);
             if (response != null) {
                 outcome.succeeded(response);

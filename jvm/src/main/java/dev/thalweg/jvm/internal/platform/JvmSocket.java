@@ -249,7 +249,7 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
             }
             if (next == null) {
                 /* `sending` remains set: nothing can be sent after this. */
-                var unused = open.sendClose(WebSocket.NORMAL_CLOSURE, "")
+                var _ = open.sendClose(WebSocket.NORMAL_CLOSURE, "")
                         .whenComplete((same, error) -> ended.complete(null));
                 return;
             }
@@ -257,7 +257,7 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
             CompletableFuture<WebSocket> sent = next instanceof String text ? open.sendText(text, true)
                     : open.sendBinary(ByteBuffer.wrap((byte[]) next), true);
             if (!sent.isDone()) {
-                var unused = sent.whenComplete((same, error) -> {
+                var _ = sent.whenComplete((same, error) -> {
                     if (sent(length, error)) {
                         pump();
                     }

@@ -37,7 +37,7 @@ final class StallTimeout {
     /** Monitors an exchange until it completes. */
     void watch(CompletableFuture<?> exchange) {
         timers.schedule(0, () -> await(exchange, limitMillis));
-        var unused = exchange.whenComplete((result, error) -> timers.schedule(0, () -> {
+        var _ = exchange.whenComplete((result, error) -> timers.schedule(0, () -> {
             if (timer != null) {
                 timer.cancel();
             }

@@ -130,7 +130,7 @@ final class DocumentMigration<T> {
             outcome.succeeded(true);
             return;
         }
-        Subscription unused = container.subscribe(event -> {
+        Subscription _ = container.subscribe(event -> {
             if (event instanceof ContainerEvent.ReconnectScheduled scheduled) {
                 giveUp(container, Failure.temporary(scheduled.reason().code(), scheduled.reason().message()), outcome);
             } else if (container.connectionState() == ConnectionState.CONNECTED) {
@@ -150,7 +150,7 @@ final class DocumentMigration<T> {
             outcome.succeeded(changed);
             return;
         }
-        Subscription unused = container.subscribe(event -> {
+        Subscription _ = container.subscribe(event -> {
             Failure failure = failure(event);
             if (failure != null && !container.disposed()) {
                 giveUp(container, failure, outcome);
@@ -197,7 +197,7 @@ final class DocumentMigration<T> {
 
     /* After a failure or a later edit the function is called again, which must do no harm. */
     private boolean requireFinal(Container container) {
-        var unused = keptIf(container, () -> {
+        var _ = keptIf(container, () -> {
             if (changes(container)) {
                 throw new IllegalStateException("the function changes a document that it has migrated;"
                         + " it must check whether the document needs the change");

@@ -185,7 +185,7 @@ public final class EditReplay {
         }
         ContainerReplica replica = ContainerReplica.load(settings.types(), key.documentId(), summary);
         read(replica.sequenceNumber(), point, message -> {
-            var unused = replica.apply(message);
+            var _ = replica.apply(message);
             if (mayNameUser(message)) {
                 naming.add(message);
             }

@@ -68,7 +68,7 @@ public final class MigrationRun {
             try (workers) {
                 pass(workers);
             }
-            var unused = poll("", true);
+            var _ = poll("", true);
             result.complete(progress(0));
         } catch (Throwable e) {
             result.completeExceptionally(cause(e));
@@ -85,7 +85,7 @@ public final class MigrationRun {
                 boolean done;
                 do {
                     done = left.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                    var unused = poll("", false);
+                    var _ = poll("", false);
                     migration.listener().accept(progress(Math.max(0, total - visited.sum())));
                 } while (!done);
                 String after = page.next();

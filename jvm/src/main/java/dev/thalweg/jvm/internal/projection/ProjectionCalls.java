@@ -163,6 +163,6 @@ public final class ProjectionCalls {
 
     /** Interrupts the remaining calls. */
     public void abort() {
-        var unused = workers.shutdownNow();
+        var _ = workers.shutdownNow();
     }
 }

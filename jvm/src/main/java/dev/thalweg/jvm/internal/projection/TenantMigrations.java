@@ -56,7 +56,7 @@ public final class TenantMigrations {
             if (client != null) {
                 CompletableFuture<MigrationProgress> run = client
                         .migrate(migration.withProgress(sofar -> progress.put(tenant, sofar)));
-                var unused = result.whenComplete((all, error) -> run.cancel(false));
+                var _ = result.whenComplete((all, error) -> run.cancel(false));
                 progress.put(tenant, run.join());
             }
         } catch (RuntimeException e) {

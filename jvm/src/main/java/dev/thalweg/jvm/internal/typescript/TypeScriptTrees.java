@@ -10,6 +10,7 @@ import dev.thalweg.schema.TreeType;
 import dev.thalweg.schema.internal.Declarations;
 import dev.thalweg.schema.internal.Declarations.Composition;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -104,7 +105,7 @@ public final class TypeScriptTrees {
             if (parts.values().isSealed() && members.stream().allMatch(Objects::nonNull)) {
                 source.union(parts.values(), members);
             }
-            return all;
+            return Collections.unmodifiableList(all);
         }
         String name = parts.names().get(0);
         if (nodes.get(name) instanceof NodeSchema.LeafNode) {
@@ -201,7 +202,7 @@ public final class TypeScriptTrees {
         }
         // A type that was composed by hand may have other fields than its record.
         if (!properties.keySet().equals(object.fields().keySet())) {
-            return Map.of();
+            return new HashMap<>();
         }
         // An identifier has no options, so its property is its key.
         object.fields().forEach((key, field) -> {

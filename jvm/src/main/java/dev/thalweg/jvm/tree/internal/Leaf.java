@@ -99,7 +99,7 @@ public record Leaf<T>(Class<T> values, Codec<T> codec, String treeType) {
         };
         return new Leaf<>(values, Codecs.STRING.mapped(checked, value -> {
             // A few values have a text that their class cannot parse, such as a YearMonth after 9999.
-            T unused = checked.apply(value.toString());
+            T _ = checked.apply(value.toString());
             return value.toString();
         }), TreeSchema.STRING);
     }

@@ -130,7 +130,7 @@ public final class OpenConnections implements AutoCloseable {
         List<Entry> all = Stream.concat(earlier.stream(), withTokens(tenant).stream()).distinct().toList();
         all.forEach(entry -> entry.end(denied));
         return allOf(all.stream().map(entry -> entry.ended))
-                .thenComposeAsync(unused -> allOf(all.stream().map(Entry::target).distinct()
+                .thenComposeAsync(_ -> allOf(all.stream().map(Entry::target).distinct()
                         .map(target -> documents.close(target.document(), target.localFirst(), denied.message()))),
                         task -> Thread.ofVirtual().name("thalweg-disconnect").start(task));
     }

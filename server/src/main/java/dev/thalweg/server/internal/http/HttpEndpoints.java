@@ -49,7 +49,7 @@ final class HttpEndpoints {
                 throw new IllegalArgumentException(e.getMessage(), e);
             }
         });
-        routes.sort(Comparator.comparing(route -> -route.prefix().size()));
+        routes.sort(Comparator.comparingInt(route -> -route.prefix().size()));
     }
 
     /** Returns the route with the longest matching prefix, or null. */

@@ -265,7 +265,7 @@ final class HttpFront {
 
     /* Responds with the result of an endpoint. */
     private <T> void await(Exchange exchange, CompletionStage<T> stage, Consumer<T> respond) {
-        var unused = stage.whenComplete((answer, failure) -> attempt(exchange, () -> {
+        var _ = stage.whenComplete((answer, failure) -> attempt(exchange, () -> {
             if (failure == null) {
                 respond.accept(answer);
                 return;

@@ -150,7 +150,7 @@ public final class Listener {
                 return CompletableFuture.failedStage(e);
             }
             renewal = loops.vertx().setPeriodic(RENEWAL_MILLIS, timer -> {
-                var unused = loops.vertx().executeBlocking(() -> {
+                var _ = loops.vertx().executeBlocking(() -> {
                     renew(certificates);
                     return null;
                 });

@@ -288,7 +288,7 @@ final class Admission {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // Two calls can have equal members.
+    /* Compares by identity: two calls can have equal members. */
     private synchronized void returned(Call call) {
         // Application code may have set the flag, too.
         Thread.interrupted();

@@ -131,7 +131,7 @@ public final class Documents implements DocumentHost {
         standby = reason == null ? null : new ConnectError(503, reason, 1);
         if (reason != null) {
             entries.keySet().forEach(key -> {
-                var unused = close(key, reason);
+                var _ = close(key, reason);
             });
         }
     }
@@ -416,7 +416,7 @@ public final class Documents implements DocumentHost {
             } else if (session != null) {
                 session.stop(reason, false, () -> end.complete(null));
             } else if (closed != null) {
-                var unused = closed.thenRun(() -> end.complete(null));
+                var _ = closed.thenRun(() -> end.complete(null));
             } else {
                 closed = end;
             }

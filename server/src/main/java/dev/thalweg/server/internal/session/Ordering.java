@@ -397,7 +397,7 @@ final class Ordering {
     /* The next refusal can be another user's first one. */
     private void keepSpare(Round round) {
         if (!round.ended && senders.size() > 1 && admission.expectsRefusals() && !replica.isMissing()) {
-            var unused = replica.prepareSpare(round.batch.messages(), this::wake);
+            var _ = replica.prepareSpare(round.batch.messages(), this::wake);
         }
     }
 

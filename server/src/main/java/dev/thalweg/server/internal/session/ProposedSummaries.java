@@ -112,7 +112,7 @@ final class ProposedSummaries {
         }
         SummaryCheck check = new SummaryCheck(context.replicas(), key, verdict);
         CompletableFuture<@Nullable Content> content = new CompletableFuture<>();
-        var unused = content.whenComplete((expected, failure) -> {
+        var _ = content.whenComplete((expected, failure) -> {
             if (failure == null) {
                 work(proposal, () -> {
                     String fault = expected == null ? null : check.fault(expected);

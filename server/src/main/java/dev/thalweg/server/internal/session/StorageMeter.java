@@ -255,7 +255,7 @@ public final class StorageMeter {
         measuring.lock();
         try {
             if (!isPaused()) {
-                var unused = measure();
+                var _ = measure();
             }
         } catch (StoreException | RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "Cannot measure what a tenant has stored: {0}", e.getMessage());

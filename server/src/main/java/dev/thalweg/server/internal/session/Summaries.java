@@ -56,7 +56,7 @@ final class Summaries {
             if (scribe == null) {
                 return refusal(message, "the document has no previous summary");
             }
-            var unused = follow(scribe, document, message.sequenceNumber());
+            var _ = follow(scribe, document, message.sequenceNumber());
             Scribe.Answer answer = scribe.summarize(message, minimumAt(document, message.referenceSequenceNumber()),
                     now);
             String commit = answer.accepted()

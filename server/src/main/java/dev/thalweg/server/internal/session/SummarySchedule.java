@@ -255,7 +255,7 @@ final class SummarySchedule {
         }
         boolean logIsShort = operations < (long) OVERDUE * times.operations();
         CompletableFuture<@Nullable SummaryResult> result = new CompletableFuture<>();
-        var unused = result.whenComplete((outcome, failure) -> loop.execute(() -> finished(reason, outcome, failure)));
+        var _ = result.whenComplete((outcome, failure) -> loop.execute(() -> finished(reason, outcome, failure)));
         CompletableFuture<Boolean> task = new CompletableFuture<>();
         var unusedFailure = task.exceptionally(result::completeExceptionally);
         ordering.runInRound(round -> document -> attempt(document, round, reason, logIsShort, result), task);

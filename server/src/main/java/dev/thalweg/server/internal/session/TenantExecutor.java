@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,7 @@ public final class TenantExecutor {
                 return false;
             }
             // Moved to the end, so that the others have their turns first.
-            queue = queues.remove(tenant);
+            queue = Objects.requireNonNull(queues.remove(tenant));
             queues.put(tenant, queue);
             task = queue.waiting.remove();
             queue.running++;

@@ -41,7 +41,7 @@ final class DocumentQueues {
 
     /** Runs a task that does not block after some milliseconds. */
     void schedule(int millis, Runnable task) {
-        Future<?> unused = timers.schedule(() -> DocumentQueue.run(task), millis, TimeUnit.MILLISECONDS);
+        Future<?> _ = timers.schedule(() -> DocumentQueue.run(task), millis, TimeUnit.MILLISECONDS);
     }
 
     /** Returns an empty queue for a document of a tenant. */

@@ -340,7 +340,7 @@ public final class SyncService implements SyncHost {
         standby = reason == null ? null : Failure.temporary(503, reason);
         if (reason != null) {
             open().forEach(key -> {
-                var unused = release(key, reason);
+                var _ = release(key, reason);
             });
         }
     }

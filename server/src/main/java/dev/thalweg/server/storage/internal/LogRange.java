@@ -55,7 +55,7 @@ public record LogRange(boolean quorum, int after, int before, int limit, long ch
             }
             segment = segments.after(segment.getLast().sequenceNumber());
         }
-        var unused = page.add(rows);
+        var _ = page.add(rows);
         return page.messages;
     }
 

@@ -6,6 +6,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.ObjectInfo;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +51,7 @@ public record ObjectBatches(DocumentStore store, DocumentKey document) {
     /** Does the same, and removes these ids from a queue. */
     public List<Found> take(Deque<String> ids) throws StoreException {
         List<Found> found = first(ids);
-        found.forEach(unused -> ids.remove());
+        found.forEach(_ -> ids.remove());
         return found;
     }
 
@@ -66,7 +67,7 @@ public record ObjectBatches(DocumentStore store, DocumentKey document) {
                 blobs.add(id);
             }
         }
-        return blobs;
+        return Collections.unmodifiableSet(blobs);
     }
 
     /**

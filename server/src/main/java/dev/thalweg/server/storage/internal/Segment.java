@@ -163,7 +163,7 @@ public final class Segment {
                 for (; next < messages.size() && messages.get(next).sequenceNumber() < first + stored.size(); next++) {
                     stored.set(messages.get(next).sequenceNumber() - first, messages.get(next));
                 }
-                var unused = new Segment(stored).insert(connection, document);
+                var _ = new Segment(stored).insert(connection, document);
             }
         }
     }
@@ -215,7 +215,7 @@ public final class Segment {
             }
         }
         if (!kept.isEmpty()) {
-            var unused = new Segment(kept).insert(connection, document);
+            var _ = new Segment(kept).insert(connection, document);
         }
         return count - kept.size();
     }

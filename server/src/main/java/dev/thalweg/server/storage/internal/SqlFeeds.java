@@ -64,7 +64,7 @@ public abstract class SqlFeeds implements Feeds {
             boolean active = lease(connection, feed, poll);
             Work<Boolean> forget = collect(connection, poll.tenant(), changed, poll.now());
             Page page = page(connection, feed, active, poll);
-            var unused = forget.run(connection);
+            var _ = forget.run(connection);
             return page;
         });
     }
@@ -85,7 +85,7 @@ public abstract class SqlFeeds implements Feeds {
                     : scan.read((after, limit) -> due(connection, extension, poll, after, limit));
             Pages pages = new Pages(page(connection, feed, active, poll),
                     new Page(active, others, backlog, feed.started()));
-            var unused = forget.run(connection);
+            var _ = forget.run(connection);
             return pages;
         });
     }
@@ -93,7 +93,7 @@ public abstract class SqlFeeds implements Feeds {
     @Override
     public final boolean isPending(String tenant, long now) throws StoreException {
         return transaction(connection -> {
-            var unused = collect(connection, tenant, new HashSet<>(), now).run(connection);
+            var _ = collect(connection, tenant, new HashSet<>(), now).run(connection);
             return !list(connection, row -> true, """
                     SELECT 1 FROM feed AS others JOIN feed AS own
                         ON own.tenant = others.consumer AND others.name = own.tenant || '/' || own.name
@@ -222,7 +222,7 @@ public abstract class SqlFeeds implements Feeds {
     @Override
     public final boolean delete(String tenant, String name) throws StoreException {
         return transaction(connection -> {
-            var unused = deleteWhere(connection, "tenant = '' AND name = ? AND consumer = ?",
+            var _ = deleteWhere(connection, "tenant = '' AND name = ? AND consumer = ?",
                     Feeds.qualified(tenant, name), tenant);
             return deleteWhere(connection, "tenant = ? AND name = ?", tenant, name);
         });
@@ -230,7 +230,7 @@ public abstract class SqlFeeds implements Feeds {
 
     @Override
     public final void deleteAll(String tenant) throws StoreException {
-        var unused = transaction(connection -> deleteWhere(connection, "tenant = ?", tenant));
+        var _ = transaction(connection -> deleteWhere(connection, "tenant = ?", tenant));
     }
 
     private static boolean deleteWhere(Connection connection, String condition, Object... values) throws SQLException {

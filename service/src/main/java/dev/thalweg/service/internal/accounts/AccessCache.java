@@ -52,7 +52,7 @@ final class AccessCache implements TenantKeys, AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
-        var unused = timer.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
         changes.onWritten(() -> tryRefresh(false));
     }
 

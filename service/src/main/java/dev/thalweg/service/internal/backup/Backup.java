@@ -124,7 +124,7 @@ public final class Backup {
         Contents contents;
         try (Storage to = Storage.folder(data)) {
             if (from.accounts() != null) {
-                var unused = Copy.accounts(from.accounts(), to);
+                var _ = Copy.accounts(from.accounts(), to);
             }
             snapshot.checkStructure();
             from.copyDocuments(to.documents(), to.journal(), report);

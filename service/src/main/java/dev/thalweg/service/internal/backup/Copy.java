@@ -64,7 +64,7 @@ public final class Copy {
             return;
         }
         if (to.names().isEmpty()) {
-            var unused = to.journal().write(List.of(new JournalWrite.Delete(Streams.SERVICE_ID)));
+            var _ = to.journal().write(List.of(new JournalWrite.Delete(Streams.SERVICE_ID)));
         } else {
             report.say("Left out: the id of the service, because the target has documents and an id of its own");
         }
@@ -74,7 +74,7 @@ public final class Copy {
     static int accounts(Connection from, Storage target) throws StoreException {
         try {
             // Creates or updates the tables.
-            var unused = Database.open(target.tables());
+            var _ = Database.open(target.tables());
             try (Connection to = target.tables().getConnection()) {
                 return AccountTables.replace(from, to);
             }

@@ -151,7 +151,7 @@ public final class Repair {
         for (int attempt = 1;; attempt++) {
             if (store instanceof FencedStore fenced) {
                 // A service that has the document open loses it, but takes it back as soon as a user types.
-                var unused = fenced.claim(document);
+                var _ = fenced.claim(document);
             }
             try {
                 store.write(List.of(new StoreWrite.Put(document, objects.objects()),
@@ -224,7 +224,7 @@ public final class Repair {
         String id = latest;
         while (id != null && seen.add(id) && intact(id) instanceof GitCommit commit) {
             try {
-                var unused = load(id);
+                var _ = load(id);
                 return id;
             } catch (ProtocolException e) {
                 id = commit.parents().isEmpty() ? null : commit.parents().get(0);

@@ -82,7 +82,7 @@ final class Replay {
         quorum = new ProtocolTracker(ProtocolState.read(Objects.requireNonNull(tree.tree(ProtocolState.FOLDER))));
         start = quorum.sequenceNumber();
         replica.omit(operation -> omitted.contains(new Position(operation.sequenceNumber(), ++index)));
-        var unused = replica.container().subscribe(event -> {
+        var _ = replica.container().subscribe(event -> {
             if (stopped == null && event instanceof ContainerEvent.ChannelQuarantined channel) {
                 stopped = new Position(channel.sequenceNumber(), index);
             }

@@ -101,7 +101,7 @@ public final class Restore {
                     PrivateFolder.prepare(file.resolve("..").normalize());
                     Files.copy(manifest.folder(backup).resolve(name), file);
                     // The files of a backup may be write-protected.
-                    var unused = file.toFile().setWritable(true);
+                    var _ = file.toFile().setWritable(true);
                 }
                 List<String> problems = manifest.check(unfinished);
                 if (!problems.isEmpty()) {
@@ -141,7 +141,7 @@ public final class Restore {
         try (PostgresDatabase database = PostgresDatabase.open(place.settings())) {
             // These create their tables, which a service can also use if they stay empty.
             SqlJournal.postgresql(database.pool()).close();
-            var unused = Database.open(database.pool());
+            var _ = Database.open(database.pool());
             try (SharedTransaction transaction = SharedTransaction.begin(database.pool());
                     Statement statement = transaction.connection().createStatement();
                     PostgresStore documents = new PostgresStore(database, transaction);

@@ -173,7 +173,7 @@ public final class ServiceCommand {
             }
             if (!Files.exists(options.folder())) {
                 // A URL must not become a new folder.
-                var unused = Place.Folder.named(options.folder().toString());
+                var _ = Place.Folder.named(options.folder().toString());
             }
             attachments = new BucketSettings(bucket.store(environment), retention.deletionDelay());
             if (postgres == null && attachments.store() != null) {

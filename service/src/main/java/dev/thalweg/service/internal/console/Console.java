@@ -97,7 +97,7 @@ public final class Console implements AutoCloseable {
     public void observe(ThalwegServer server) {
         ofDocuments.use(server);
         connections.use(server);
-        var unused = timer.scheduleAtFixedRate(() -> activity.sample(server), 0, Activity.INTERVAL_SECONDS,
+        var _ = timer.scheduleAtFixedRate(() -> activity.sample(server), 0, Activity.INTERVAL_SECONDS,
                 TimeUnit.SECONDS);
         var unusedClosing = timer.scheduleAtFixedRate(documents::closeUnused, 1, 1, TimeUnit.MINUTES);
     }
@@ -105,7 +105,7 @@ public final class Console implements AutoCloseable {
     /** Shows the connections of the other nodes of a cluster, too, and shows them those of this one. */
     public void share(OtherNodes nodes) {
         connections.use(nodes);
-        var unused = timer.scheduleWithFixedDelay(() -> nodes.respond(connections::respond), 0,
+        var _ = timer.scheduleWithFixedDelay(() -> nodes.respond(connections::respond), 0,
                 OtherNodes.INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 

@@ -169,7 +169,7 @@ final class LocalFirstDocuments {
 
     private static void merge(EventDocument<?> document, List<byte[]> records) throws ProtocolException {
         for (byte[] record : records) {
-            var unused = document.merge(document.read(record));
+            var _ = document.merge(document.read(record));
         }
     }
 

@@ -77,7 +77,7 @@ public final class DocumentReader {
         checkSummary(ids);
         checkNamedVersions(store.ref(document, NamedVersions.REF), ids);
         Header header = store.header(document);
-        var unused = readMessages(deleted(), header == null ? 0 : header.headSequenceNumber(), page -> {
+        var _ = readMessages(deleted(), header == null ? 0 : header.headSequenceNumber(), page -> {
         });
         return damage();
     }

@@ -120,7 +120,7 @@ final class StoredDocumentService implements ServiceFactory, DocumentService {
     @Override
     public void deltas(int from, int to, Outcome<List<SequencedMessage>> outcome) {
         // Later, because the container asks for the next page when it has processed this one.
-        var unused = timers.schedule(0, () -> answer(outcome, () -> {
+        var _ = timers.schedule(0, () -> answer(outcome, () -> {
             int before = end == Integer.MAX_VALUE ? to : Math.min(to, end + 1);
             List<SequencedMessage> messages = new ArrayList<>();
             if (from + 1 < before) {
@@ -170,7 +170,7 @@ final class StoredDocumentService implements ServiceFactory, DocumentService {
 
     @Override
     public DeltaConnection connect(ConnectionRequest request, DeltaListener to) {
-        var unused = timers.schedule(0, () -> {
+        var _ = timers.schedule(0, () -> {
             listener = to;
             double now = timers.now();
             TokenClaims claims = new TokenClaims(document.documentId(), document.tenantId(), List.of(Scopes.READ),

@@ -26,7 +26,7 @@ public final class IdleMemory implements ServerMonitor, AutoCloseable {
 
     /** Starts to observe. */
     public IdleMemory() {
-        var unused = timer.scheduleWithFixedDelay(this::check, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
+        var _ = timer.scheduleWithFixedDelay(this::check, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     private void check() {

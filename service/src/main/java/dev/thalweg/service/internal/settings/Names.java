@@ -20,7 +20,7 @@ final class Names {
 
     /** Returns the known name that is most similar to another one, or an empty text if none is similar. */
     static String closest(String name, Collection<String> known) {
-        return known.stream().min(Comparator.comparing(each -> distance(name, each)))
+        return known.stream().min(Comparator.comparingInt(each -> distance(name, each)))
                 .filter(each -> distance(name, each) <= Math.max(2, each.length() / 2)).orElse("");
     }
 

@@ -73,7 +73,7 @@ final class Dispatcher {
                 "webhook-id", delivery.eventId(), "webhook-timestamp", String.valueOf(seconds), "webhook-signature",
                 Signature.header(webhook.secrets(now), delivery.eventId(), seconds, delivery.payload()));
         sending.merge(webhook.id(), 1, Integer::sum);
-        var unused = sender.send(URI.create(webhook.url()), headers, delivery.payload(), delivery.attempts() - 1)
+        var _ = sender.send(URI.create(webhook.url()), headers, delivery.payload(), delivery.attempts() - 1)
                 .thenAccept(result -> {
                     try {
                         thread.execute(() -> complete(webhook, delivery, result));

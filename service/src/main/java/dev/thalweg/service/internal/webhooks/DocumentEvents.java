@@ -333,7 +333,7 @@ final class DocumentEvents implements ServerMonitor {
     }
 
     /* Does nothing if a client creates or opens the document meanwhile, which replaces the given state. */
-    @SuppressWarnings("ReferenceEquality") // An equal state that was stored again is a new one.
+    /* Compares by identity: an equal state that was stored again is a new one. */
     private void forget(Tracked tracked, @Nullable ReportedState known) throws SQLException {
         synchronized (tracked) {
             if (tracked.reported != known) {

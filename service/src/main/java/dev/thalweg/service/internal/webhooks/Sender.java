@@ -21,6 +21,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -71,6 +72,7 @@ final class Sender implements AutoCloseable {
      */
     CompletionStage<Result> send(URI url, Map<String, String> headers, String body, int attempt) {
         Future<HttpClientRequest> connected = vertx.executeBlocking(() -> policy.addresses(url), false)
+                .map(Objects::requireNonNull)
                 .compose(addresses -> request(url, headers, addresses.get(attempt % addresses.size())));
         return connected.compose(request -> request.send(Buffer.buffer(body)).map(response -> {
             discard(request, response);
@@ -98,7 +100,7 @@ final class Sender implements AutoCloseable {
         AtomicInteger received = new AtomicInteger();
         response.handler(part -> {
             if (received.addAndGet(part.length()) > MAX_BODY) {
-                var unused = request.connection().close();
+                var _ = request.connection().close();
             }
         });
         long timer = vertx.setTimer(CONNECT_MILLIS, late -> request.connection().close());
@@ -136,6 +138,6 @@ final class Sender implements AutoCloseable {
 
     @Override
     public void close() {
-        var unused = List.of(client.close(), vertx.close());
+        var _ = List.of(client.close(), vertx.close());
     }
 }

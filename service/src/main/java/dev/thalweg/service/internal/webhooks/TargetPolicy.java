@@ -68,7 +68,7 @@ final class TargetPolicy {
                     + " characters, was '" + text + "'");
         }
         try {
-            var unused = addresses(url);
+            var _ = addresses(url);
         } catch (UnknownHostException e) {
             throw new ProtocolException(String.valueOf(e.getMessage()));
         }

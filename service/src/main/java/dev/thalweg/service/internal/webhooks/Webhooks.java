@@ -93,7 +93,7 @@ public final class Webhooks implements AutoCloseable {
         Webhooks webhooks = new Webhooks(Database.open(database), documents, options, metrics, policy, client, clock);
         // Before the first document is loaded.
         webhooks.readTenants();
-        var unused = webhooks.thread.scheduleWithFixedDelay(webhooks::turn, 0, pause.toMillis(),
+        var _ = webhooks.thread.scheduleWithFixedDelay(webhooks::turn, 0, pause.toMillis(),
                 TimeUnit.MILLISECONDS);
         return webhooks;
     }
@@ -193,7 +193,7 @@ public final class Webhooks implements AutoCloseable {
         try {
             last.get(STOP_SECONDS, TimeUnit.SECONDS);
             // The result of a delivery may have been queued after it, and the caller closes the database next.
-            var unused = thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+            var _ = thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             throw new SQLException("the events of webhooks are stored after the next start", e);
         } catch (InterruptedException e) {

@@ -60,7 +60,7 @@ final class Feature<S> {
             count--;
         }
         if (count == 0) {
-            return List.of();
+            return new ArrayList<>();
         }
         double[] usual = new double[count];
         Arrays.fill(usual, Double.POSITIVE_INFINITY);

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Loads a document in a new browser with a program of the {@code web} module. */
 final class BrowserReader {
@@ -52,6 +53,7 @@ final class BrowserReader {
                     .sign("tinylicious", task.documentId());
             List<?> result = (List<?>) page.evaluate(READ, Map.of("target", target, "url", url, "token", token, "id",
                     task.documentId(), "reached", task.sequenceNumber(), "patience", PATIENCE_MILLIS));
+            Objects.requireNonNull(result);
             if (((Number) result.get(1)).intValue() != task.keys()) {
                 throw new IllegalStateException("the document has " + result.get(1) + " keys");
             }

@@ -46,7 +46,7 @@ public final class Workload {
     }
 
     private void measure(int entities, int commands) throws InterruptedException {
-        var unused = awaitReplication(send("warm-", WARM_UP_ENTITIES, WARM_UP_COMMANDS));
+        var _ = awaitReplication(send("warm-", WARM_UP_ENTITIES, WARM_UP_COMMANDS));
         double cpu = cpuMillis();
         long start = System.nanoTime();
         long confirmed = send("", entities, commands);
@@ -68,7 +68,7 @@ public final class Workload {
         AtomicLong confirmed = new AtomicLong();
         for (int i = 0; i < commands && System.nanoTime() < end
                 && free.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS); i++) {
-            var unused = nodes.command((i % entities + i / entities) % Nodes.COUNT, prefix + i % entities)
+            var _ = nodes.command((i % entities + i / entities) % Nodes.COUNT, prefix + i % entities)
                     .whenComplete((state, error) -> {
                         confirmed.addAndGet(error == null ? 1 : 0);
                         free.release();

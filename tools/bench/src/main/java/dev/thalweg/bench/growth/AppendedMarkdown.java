@@ -72,7 +72,7 @@ final class AppendedMarkdown implements Grown {
     @Override
     public void once(int i) {
         if (chunk == CHUNKS) {
-            var unused = appender.finish();
+            var _ = appender.finish();
             here.apply(List.of(new TextEdit.Retain(length), new TextEdit.Delete(here.length() - length)));
             appender = RichTexts.append(here);
             chunk = 0;

@@ -134,7 +134,7 @@ public final class BoardBenchmark implements Callable<Integer> {
             board = editor.open(id, BOARD).join();
             board.onRejectedEdit(edit -> {});
             editorThread = board.read(container -> Thread.currentThread().threadId());
-            var unused = SummariesBenchmark.fill(board, cards);
+            var _ = SummariesBenchmark.fill(board, cards);
             summarize();
         }
 
@@ -189,7 +189,7 @@ public final class BoardBenchmark implements Callable<Integer> {
 
         private void rejectAndType() {
             board.edit(container -> container.object("cards", SharedMap.TYPE).set(FORBIDDEN, JsonValue.of(1)));
-            var unused = board.synced().exceptionally(rejected -> null).join();
+            var _ = board.synced().exceptionally(rejected -> null).join();
             if (board.read(container -> container.object("cards", SharedMap.TYPE).has(FORBIDDEN))) {
                 throw new IllegalStateException("the edit was not rejected");
             }
@@ -234,7 +234,7 @@ public final class BoardBenchmark implements Callable<Integer> {
         }
 
         private void summarize() {
-            var unused = SummariesBenchmark.summarize(server, key);
+            var _ = SummariesBenchmark.summarize(server, key);
         }
 
         private void type() {

@@ -83,7 +83,7 @@ public final class HistoryBenchmark implements Callable<Integer> {
                     if (i % 2 == 0) {
                         time(OPEN + RESTARTED, () -> client.openExisting(ID, TEXT).join()).close();
                     } else {
-                        var unused = time(FIRST_PAGE + RESTARTED, () -> client.history(ID).join());
+                        var _ = time(FIRST_PAGE + RESTARTED, () -> client.history(ID).join());
                     }
                 }
             }
@@ -161,7 +161,7 @@ public final class HistoryBenchmark implements Callable<Integer> {
         long start = System.nanoTime();
         T result = task.get();
         double millis = (System.nanoTime() - start) / 1e6;
-        times.computeIfAbsent(request, unused -> new ArrayList<>()).add(millis);
+        times.computeIfAbsent(request, _ -> new ArrayList<>()).add(millis);
         return result;
     }
 

@@ -55,7 +55,7 @@ import java.util.UUID;
 final class OldDocument {
     static final DocumentKey KEY = new DocumentKey("tinylicious", "plan");
     static final DocumentType<SharedMap> TYPE = DocumentType.of(parts -> {
-        var unused = Comments.in(parts, "comments");
+        var _ = Comments.in(parts, "comments");
         return parts.object("root", SharedMap.TYPE);
     });
     static final int SUMMARIES_PER_DAY = 32;

@@ -29,7 +29,7 @@ final class Openings implements Grown {
                     List.of(new TextOperation.Insert(i, "."))));
         }
         try {
-            var unused = writer.merge(runs);
+            var _ = writer.merge(runs);
         } catch (ProtocolException e) {
             throw new IllegalStateException(e);
         }

@@ -123,7 +123,7 @@ public final class AccessBenchmark implements Callable<Integer> {
                 appended.add(new JournalWrite.Append("bench/d" + (2 * i + 1), 0, List.of(new byte[1])));
             }
             storage.documents().write(created);
-            var unused = storage.journal().write(appended);
+            var _ = storage.journal().write(appended);
         }
     }
 

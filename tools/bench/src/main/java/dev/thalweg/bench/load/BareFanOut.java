@@ -86,7 +86,7 @@ public final class BareFanOut {
             encoded.retain();
             Runnable write = () -> {
                 for (ChannelHandlerContext receiver : receivers) {
-                    ChannelFuture unused = receiver.writeAndFlush(encoded.retainedDuplicate(), receiver.voidPromise());
+                    ChannelFuture _ = receiver.writeAndFlush(encoded.retainedDuplicate(), receiver.voidPromise());
                 }
                 encoded.release();
             };

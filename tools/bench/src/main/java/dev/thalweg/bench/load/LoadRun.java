@@ -106,7 +106,7 @@ final class LoadRun implements AutoCloseable {
 
     /** Sets whether the clients ask for {@code permessage-deflate}, as browsers do. */
     LoadRun compress(boolean compressed) {
-        var unused = sockets.close();
+        var _ = sockets.close();
         sockets = webSockets(compressed);
         return this;
     }

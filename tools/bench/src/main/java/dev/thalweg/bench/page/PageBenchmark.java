@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -132,12 +133,13 @@ public final class PageBenchmark implements Callable<Integer> {
     }
 
     private static double moment(Page tab, String name) {
-        return ((Number) tab.evaluate("name => seen[name]", name)).doubleValue();
+        return ((Number) Objects.requireNonNull(tab.evaluate("name => seen[name]", name))).doubleValue();
     }
 
     /** Returns the time of a performance entry, recorded by the browser or by the page's loader. */
     private static double entry(Page tab, String name) {
-        return ((Number) tab.evaluate("name => performance.getEntriesByName(name)[0].startTime", name)).doubleValue();
+        return ((Number) Objects.requireNonNull(
+                tab.evaluate("name => performance.getEntriesByName(name)[0].startTime", name))).doubleValue();
     }
 
     private static void row(StringBuilder table, String target, String cache, List<Moments> moments) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -94,8 +95,8 @@ public final class StoresBenchmark implements Callable<Integer> {
             double[] millis = new double[rounds];
             for (int i = 0; i < rounds; i++) {
                 try (Page tab = tab(context)) {
-                    List<?> result = (List<?>) tab.evaluate("all => load(...all)", arguments);
-                    if (!size.equals(result.get(1))) {
+                    List<?> result = (List<?>) Objects.requireNonNull(tab.evaluate("all => load(...all)", arguments));
+                    if (!Objects.equals(size, result.get(1))) {
                         throw new IllegalStateException(product + " opened " + result.get(1) + " of " + size);
                     }
                     millis[i] = ((Number) result.get(0)).doubleValue();

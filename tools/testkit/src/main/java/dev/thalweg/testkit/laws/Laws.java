@@ -10,6 +10,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.Rng;
 import dev.thalweg.testkit.Shrinker;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -136,7 +137,7 @@ public final class Laws {
                 broken.add(law);
             }
         }
-        return broken;
+        return Collections.unmodifiableList(broken);
     }
 
     private static <S extends Lattice<S>> @Nullable String failure(LatticeModel<S> model, Law law, LawCase made) {

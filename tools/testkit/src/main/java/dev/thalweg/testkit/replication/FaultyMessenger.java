@@ -27,7 +27,7 @@ public final class FaultyMessenger implements Messenger {
         this.carrier = carrier;
         this.timers = timers;
         this.rng = rng;
-        Subscription unused = carrier.listen(this::received);
+        Subscription _ = carrier.listen(this::received);
     }
 
     /** Sets the faults of messages that are sent from now on. */
@@ -53,7 +53,7 @@ public final class FaultyMessenger implements Messenger {
             if (delay == 0) {
                 pass(node, message);
             } else {
-                Subscription unused = timers.schedule(delay, () -> pass(node, message));
+                Subscription _ = timers.schedule(delay, () -> pass(node, message));
             }
         }
     }

@@ -96,7 +96,7 @@ public final class Orders {
             int at = rng.below(ready.size());
             int next = ready.get(at);
             ready.set(at, ready.get(ready.size() - 1));
-            ready.remove(ready.size() - 1);
+            ready.removeLast();
             order.add(pieces.get(next));
             for (int effect : effects.get(next)) {
                 if (--missing[effect] == 0) {

@@ -38,7 +38,7 @@ public final class RichEditors {
         El right = pane("b", "Editor B");
         place.only(List.of(El.of("div", "margin", link, status), El.of("div", "copies", left, right)));
         for (RichText text : List.of(a, b)) {
-            var unused = text.collaborative().subscribe(change -> {
+            var _ = text.collaborative().subscribe(change -> {
                 if (change.local()) {
                     exchange();
                 }
@@ -72,7 +72,7 @@ public final class RichEditors {
     private static void send(RichText from, RichText to) {
         if (countMissing(from, to) > 0) {
             try {
-                var unused = to.merge(from.encodeSince(to.versionVector()));
+                var _ = to.merge(from.encodeSince(to.versionVector()));
             } catch (ProtocolException e) {
                 throw new IllegalStateException("a replica cannot read the events of the other one", e);
             }

@@ -145,7 +145,7 @@ final class TextReplica {
      * first, so that it shows an edit before the view marks it as pending.
      */
     void start() {
-        var unused = text.collaborative().subscribe(this::changed);
+        var _ = text.collaborative().subscribe(this::changed);
         replica.changed();
         if (online) {
             join();
@@ -357,7 +357,7 @@ final class TextReplica {
         switch (message) {
             case Message.Has has -> take(has);
             case Message.Events events -> {
-                var unused = text.merge(text.read(events.runs()));
+                var _ = text.merge(text.read(events.runs()));
                 merged();
             }
             case Message.Presence told -> {
@@ -373,7 +373,7 @@ final class TextReplica {
         for (byte[] each : online ? events : List.<byte[]>of()) {
             int before = document.graph().size();
             try {
-                var unused = text.merge(each);
+                var _ = text.merge(each);
                 if (document.graph().size() > before) {
                     merged();
                 }

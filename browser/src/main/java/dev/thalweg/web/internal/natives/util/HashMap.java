@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * A smaller implementation of {@link java.util.HashMap}. It iterates in insertion order, so that {@link LinkedHashMap}
  * can share it.
  */
-// The signatures of java.util have no nullness annotations; entries are compared by identity on purpose.
-@SuppressWarnings({"NullAway", "ReferenceEquality"})
+// The signatures of java.util have no nullness annotations.
+@SuppressWarnings("NullAway")
 public class HashMap<K, V> extends AbstractMap<K, V> {
     /*
      * Entries are in a hash table with chaining, and in a circular, doubly linked list in insertion order. The sentinel

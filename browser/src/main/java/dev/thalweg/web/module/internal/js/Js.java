@@ -92,25 +92,19 @@ public final class Js {
      * @throws IllegalArgumentException if it has no JSON representation
      */
     public static JsonValue value(JSObject value, String what) {
-        switch (kind(value)) {
-            case STRING -> {
-                return JsonValue.of(((JSString) value).stringValue());
-            }
-            case NUMBER -> {
-                return JsonValue.of(((JSNumber) value).doubleValue());
-            }
-            case BOOLEAN -> {
-                return JsonValue.of(((JSBoolean) value).booleanValue());
-            }
+        return switch (kind(value)) {
+            case STRING -> JsonValue.of(((JSString) value).stringValue());
+            case NUMBER -> JsonValue.of(((JSNumber) value).doubleValue());
+            case BOOLEAN -> JsonValue.of(((JSBoolean) value).booleanValue());
             case JSON -> {
                 JSObject text = stringify(value, new Object());
                 if (kind(text) != STRING) {
                     throw new IllegalArgumentException(what + " must be a JSON value: " + reason(text));
                 }
-                return json(((JSString) text).stringValue(), what);
+                yield json(((JSString) text).stringValue(), what);
             }
             default -> throw unfit(value, what, "a JSON value");
-        }
+        };
     }
 
     /** Converts a string from JavaScript. */

@@ -81,7 +81,7 @@ public final class JsSignedReplica {
     }
 
     private static <C> void forward(JsEditor<C> contents, JsSession session) {
-        var unused = contents.editor().subscribe((change, local) -> {
+        var _ = contents.editor().subscribe((change, local) -> {
             if (!local) {
                 session.dispatchChanges(contents.toJson(change));
             }

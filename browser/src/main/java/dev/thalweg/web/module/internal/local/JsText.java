@@ -69,7 +69,7 @@ public final class JsText {
         this.replica = replica;
         this.session = session;
         document = replica.document();
-        var unused = tools();
+        var _ = tools();
     }
 
     private Tools tools() {
@@ -129,7 +129,7 @@ public final class JsText {
 
     /** Synchronizes this text through a server. Disposes of the previous session. */
     JsSession connect(JSObject url, JSObject name, JSObject options) {
-        var unused = tools();
+        var _ = tools();
         JsSession created = JsSession.open(replica, new EphemeralStore(document.agent()), RichChange::toJson, url,
                 name, options);
         if (session != null) {

@@ -46,7 +46,7 @@ public final class StoredSenders {
         inUse.add(id);
         Runnable open = () -> opening
                 .accept(Outcome.then(TextStore.releasing(() -> inUse.remove(id), outcome), opened -> {
-                    Subscription unused = opened.container().subscribe(event -> {
+                    Subscription _ = opened.container().subscribe(event -> {
                         if (event instanceof ContainerEvent.Closed) {
                             inUse.remove(id);
                         }

@@ -58,7 +58,7 @@ public final class JsSharedTree extends JsChannel<TreeEvent> {
         return new JsTreeView(tree, () -> schema);
     }
 
-    @SuppressWarnings("ReferenceEquality") // Each configuration has its own object.
+    /* Compares by identity: each configuration has its own object. */
     private ViewSchema upgrading(ViewSchema schema, boolean linked) {
         if (upgrading == null || upgrading.stored() != schema.stored() || upgrading.linked() != linked) {
             upgrading = new ViewSchema(schema.root(), schema.types(), schema.stored(),

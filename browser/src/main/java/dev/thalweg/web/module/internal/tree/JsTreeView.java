@@ -133,7 +133,7 @@ public final class JsTreeView {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // A tree has one object for its schema until that changes.
+    /* Compares by identity: a tree has one object for its schema until that changes. */
     private void compare() {
         TreeSchema stored = tree.schema();
         if (stored != compared) {

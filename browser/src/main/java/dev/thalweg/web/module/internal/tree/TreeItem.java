@@ -93,7 +93,7 @@ final class TreeItem {
         return value;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Only to skip a lookup.
+    /* Schemas are compared by identity, only to skip a lookup. */
     private static TreeItem of(TreeNode node, ViewSchema schema) {
         TreeItem item = (TreeItem) node.attachment();
         if (item != null && item.schema == schema) {

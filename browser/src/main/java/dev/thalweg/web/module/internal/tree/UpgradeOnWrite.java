@@ -18,7 +18,7 @@ final class UpgradeOnWrite {
     }
 
     /** Runs an edit, after an upgrade if one is due. If the edit throws, the upgrade is rolled back. */
-    @SuppressWarnings("ReferenceEquality") // A tree has one object for its schema until that changes.
+    /* Compares by identity: a tree has one object for its schema until that changes. */
     void before(ViewSchema view, Runnable edit) {
         TreeSchema stored = tree.schema();
         if (stored != current) {

@@ -171,7 +171,7 @@ final class Handover {
     private void offer(ReturnedWork<Container> work) {
         Listener<? super ReturnedWork<Container>> listener = returnedListener;
         if (listener != null) {
-            call((same, unused) -> listener.on(same), work, Outcome.ignored());
+            call((same, _) -> listener.on(same), work, Outcome.ignored());
         } else {
             call(workListener, new UnsentWork<>(work.document(), work.edits()),
                     Outcome.then(Outcome.ignored(), received -> work.dismiss()));

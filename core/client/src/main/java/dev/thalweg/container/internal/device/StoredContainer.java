@@ -293,7 +293,7 @@ public final class StoredContainer {
                 replaced(replacement);
             }
         });
-        Subscription unused = container.subscribe(event -> {
+        Subscription _ = container.subscribe(event -> {
             if (container != container()) {
                 return;
             }

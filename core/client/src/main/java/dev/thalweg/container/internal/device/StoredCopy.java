@@ -211,7 +211,7 @@ public final class StoredCopy {
     }
 
     /** Removes unsent edits, which must be given in their order. Returns whether there was one. */
-    @SuppressWarnings("ReferenceEquality") // Equal edits, such as two increments, are different ones.
+    /* Compares by identity: equal edits, such as two increments, are different ones. */
     boolean removeUnsent(List<UnsentEdit> edits) {
         List<UnsentEdit> rest = new ArrayList<>();
         int removed = 0;

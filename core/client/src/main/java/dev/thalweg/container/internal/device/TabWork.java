@@ -64,7 +64,7 @@ public final class TabWork {
         keeper.history = this::history;
         returned = keeper.returned;
         returned.keeping = changed;
-        Subscription unused = container.subscribe(this::on);
+        Subscription _ = container.subscribe(this::on);
     }
 
     /**

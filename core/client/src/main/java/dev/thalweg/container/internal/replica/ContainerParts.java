@@ -74,7 +74,7 @@ public record ContainerParts(ContainerRuntime container) {
         List<String> names = container.parts.blobs.names();
         names.removeIf(name -> ContainerRuntime.of(later).parts.blobs.find(name) != null);
         if (!names.isEmpty()) {
-            var unused = container.stores.prepareSummary(-1);
+            var _ = container.stores.prepareSummary(-1);
             names.removeAll(new References(container).unreached());
         }
         List<Handle> handles = new ArrayList<>();

@@ -102,7 +102,7 @@ public final class ContainerPast {
     private Map<String, Integer> watch(SharedOrMap map, Map<String, JsonValue> values) {
         Map<String, Integer> keys = new HashMap<>();
         values.keySet().forEach(key -> keys.put(key, ErasableEntries.NEVER));
-        var unused = map.subscribe(event -> {
+        var _ = map.subscribe(event -> {
             if (event instanceof OrMapEvent.Opened opened
                     && keys.getOrDefault(opened.key(), 0) == ErasableEntries.NEVER) {
                 // A count continues from the retained one.
@@ -220,7 +220,7 @@ public final class ContainerPast {
             });
         }
         operations.forEach(operation -> Garbage.refers(operation, atPoint::reach));
-        var unused = replica.apply(message);
+        var _ = replica.apply(message);
         repetitions.forEach(each -> each.applied(message.sequenceNumber()));
         // Nor does anybody see what an undo brings back into a structure that has been deleted since the point.
         DeletedWork deletions = container.submissions.returns.deletions;

@@ -160,7 +160,7 @@ public final class ContainerReplica implements Inbound.Interceptor {
      */
     public int collect(double now, double afterMillis) {
         // Recent edits contain the handles that they have removed.
-        var unused = container.stores.prepareSummary(-1);
+        var _ = container.stores.prepareSummary(-1);
         return garbage.collect(now, afterMillis);
     }
 

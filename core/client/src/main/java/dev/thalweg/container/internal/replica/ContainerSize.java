@@ -48,7 +48,7 @@ public final class ContainerSize {
 
     /** Corrects {@link ContainerReplica#bytes}, which also counts what later operations have overwritten, and returns it. */
     public long measure() {
-        var unused = container.stores.prepareSummary(Integer.MAX_VALUE);
+        var _ = container.stores.prepareSummary(Integer.MAX_VALUE);
         Map<Channel, Sizes> current = new HashMap<>();
         long total = 0;
         for (Channel channel : container.stores.channels()) {
@@ -109,7 +109,7 @@ public final class ContainerSize {
 
     /** Measures the document, and returns the estimated bytes of what users see in it. */
     public long content() {
-        var unused = measure();
+        var _ = measure();
         long total = content(Set.of());
         for (Channel channel : channels.keySet()) {
             // The estimate of a matrix has only its cells, but removing an empty row makes it smaller, too.

@@ -30,7 +30,7 @@ public final class DecodingAttachmentScan {
             return ids;
         } catch (ProtocolException e) {
             // Clients ignore it as well.
-            return List.of();
+            return new ArrayList<>();
         }
     }
 }

@@ -284,7 +284,7 @@ final class RecentCopies {
 
     private static List<Original> names(@Nullable JsonObject edit) {
         if (edit == null || !edit.has("ops") && Original.read(edit) == null) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Original> names = new ArrayList<>();
         for (JsonValue member : edit.get("ops") instanceof JsonArray group ? group.values()

@@ -95,7 +95,7 @@ public final class EarlierVersion implements DocumentService {
         document.load(version, end, Outcome.<@Nullable Loaded>then(outcome, loaded -> {
             if (loaded == null) {
                 findAgain(outcome, () -> {
-                    var unused = load(outcome);
+                    var _ = load(outcome);
                 }, () -> outcome.succeeded(null));
                 return;
             }

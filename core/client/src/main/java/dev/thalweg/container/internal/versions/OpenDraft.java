@@ -35,7 +35,7 @@ public final class OpenDraft {
         this.service = service;
         point = container.sequenceNumber();
         container.draft = true;
-        Subscription unused = container.subscribe(event -> {
+        Subscription _ = container.subscribe(event -> {
             DraftMerge merge = service.merge;
             if (merge != null) {
                 merge.on(event);

@@ -131,8 +131,8 @@ public final class ClaimsKernel implements Kernel<ClaimsOperation, ClaimsEvent> 
         return json.build();
     }
 
+    /* Compares by identity: both indexes must contain the same object. */
     @Override
-    @SuppressWarnings("ReferenceEquality") // both indexes must contain the same object
     public void check() {
         for (Claim claim : pending.all()) {
             if (pendingByKey.get(claim.key()) != claim) {

@@ -101,8 +101,8 @@ public final class CounterKernel implements IndependentKernel<CounterOperation, 
         return incremented(-increment.amount(), true);
     }
 
+    /* Compares by identity: different increments can have the same amount. */
     @Override
-    @SuppressWarnings("ReferenceEquality") // Different increments can have the same amount.
     public Reconciled<CounterEvent> reconcile() {
         List<Increment> needless = undos == null ? List.of() : undos.takeNeedless();
         List<CounterEvent> events = new ArrayList<>();
@@ -131,7 +131,6 @@ public final class CounterKernel implements IndependentKernel<CounterOperation, 
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality")
     public @Nullable CounterOperation resubmit(CounterOperation operation) {
         return dropped.removeIf(each -> each == operation) ? null : operation;
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The pending undos and redos of a counter. They are dropped if another client has reverted the same increment. */
-@SuppressWarnings("ReferenceEquality") // Different increments can have the same amount.
+/* Compares by identity: different increments can have the same amount. */
 public final class PendingUndos {
     private static final class Undo {
         final Increment increment;

@@ -173,7 +173,7 @@ public final class MapKernel
         List<MapOperation> pending = events.isEmpty() ? List.of() : new ArrayList<>(order);
         boolean changed = false;
         for (int i = pending.size() - 1; i >= 0; i--) {
-            var unused = rollback(pending.get(i));
+            var _ = rollback(pending.get(i));
         }
         for (MapOperation operation : pending) {
             Undo undo = undoOf(operation);
@@ -184,7 +184,7 @@ public final class MapKernel
                 changed = true;
             }
             if (operation != null) {
-                var unused = local(operation);
+                var _ = local(operation);
             }
         }
         events.removeIf(event -> event instanceof ValueChanged change
@@ -193,7 +193,6 @@ public final class MapKernel
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality")
     public @Nullable MapOperation resubmit(MapOperation operation) {
         Undo undo = undoOf(operation);
         if (undo == null || undo.pending == operation) {
@@ -204,7 +203,7 @@ public final class MapKernel
         return undo.pending;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Two pending operations can be equal.
+    /* Compares by identity: two pending operations can be equal. */
     private @Nullable Undo undoOf(MapOperation operation) {
         Undo undo = isIndependent(operation) ? undos.get(key(operation)) : null;
         while (undo != null && undo.operation != operation) {

@@ -37,7 +37,6 @@ final class PendingKeys {
     }
 
     /** Removes the oldest or the newest operation. Two operations may be equal, so they are compared by identity. */
-    @SuppressWarnings("ReferenceEquality")
     void remove(OrMapOperation operation) {
         OfKey ofKey = keys.get(operation.key());
         if (ofKey == null || --ofKey.count == 0) {

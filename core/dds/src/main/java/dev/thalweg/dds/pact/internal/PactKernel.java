@@ -295,7 +295,7 @@ public final class PactKernel implements Kernel<PactOperation, PactEvent>, Retai
         Pact pact = pacts.get(key);
         Pact.Proposal proposal = pact == null ? null : pact.proposal;
         if (pact == null || proposal == null || !proposal.signoffs.remove(clientId)) {
-            return List.of();
+            return new ArrayList<>();
         }
         Map<String, Pact> keys = signoffsByClient.get(clientId);
         if (keys != null) {
@@ -339,7 +339,7 @@ public final class PactKernel implements Kernel<PactOperation, PactEvent>, Retai
     private List<Pact> expecting(String clientId) {
         Map<String, Pact> keys = signoffsByClient.get(clientId);
         if (keys == null) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Pact> sorted = new ArrayList<>(keys.values());
         sorted.sort((a, b) -> Integer.compare(a.number, b.number));

@@ -167,8 +167,8 @@ public final class QueueKernel implements Kernel<QueueOperation, QueueEvent>, Re
                 .put("tracking", new JsonArray(all)).build();
     }
 
+    /* Compares by identity: both indexes must contain the same object. */
     @Override
-    @SuppressWarnings("ReferenceEquality") // both indexes must contain the same object
     public void check() {
         int owned = 0;
         for (TreeMap<Integer, Job> each : byOwner.values()) {

@@ -168,7 +168,7 @@ public final class RegisterKernel implements Kernel<RegisterOperation, RegisterE
         RegisterKernel copy = new RegisterKernel(registers);
         copy.copyVersions(version -> version);
         for (Write write : pending.all()) {
-            var unused = copy.write(write, write.referenceSequenceNumber(), Integer.MAX_VALUE, true);
+            var _ = copy.write(write, write.referenceSequenceNumber(), Integer.MAX_VALUE, true);
         }
         return copy.snapshot();
     }

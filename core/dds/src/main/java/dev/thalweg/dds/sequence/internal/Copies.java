@@ -154,7 +154,7 @@ public final class Copies {
         if (unit == null || unit.removals == null || isMisplaced(unit, run)) {
             follow(run, name.beside());
             if (unit == null && view == null && run.pending() && name.removal() > 0) {
-                var unused = standIn(run, key, 1);
+                var _ = standIn(run, key, 1);
             }
             return;
         }

@@ -3,7 +3,6 @@ package dev.thalweg.dds.sequence.internal;
 import dev.thalweg.json.JsonObject;
 
 /** Applies {@link Sequence#rename} to edits that were made, or that bring back what was made, under an earlier name. */
-@SuppressWarnings("ReferenceEquality")
 public final class Renaming {
     private Renaming() {}
 

@@ -2,6 +2,7 @@ package dev.thalweg.dds.sequence.internal;
 
 import dev.thalweg.dds.internal.Original;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,7 @@ final class Rewriting {
                 }
                 edits.add(insert.at(RunTree.before(runs.get(next), view), null));
             }
-            return edits;
+            return Collections.unmodifiableList(edits);
         }
         int start = 0;
         int end = 0;
@@ -91,7 +92,7 @@ final class Rewriting {
             }
         }
         addRange(edits, stamp, start, end);
-        return edits;
+        return Collections.unmodifiableList(edits);
     }
 
     private static void addRange(List<SequenceEdit> edits, Stamp stamp, int start, int end) {

@@ -283,7 +283,7 @@ public final class Sequence {
         pendingSent -= stamp.sentCount();
         revoke(stamp);
         if (typedInCopy) {
-            var unused = order.arrange();
+            var _ = order.arrange();
         }
     }
 

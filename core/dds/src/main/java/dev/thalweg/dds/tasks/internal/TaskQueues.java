@@ -84,7 +84,7 @@ public final class TaskQueues {
     List<String> of(String clientId) {
         Map<String, Queue> mine = byClient.get(clientId);
         if (mine == null) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Queue> sorted = new ArrayList<>(mine.values());
         sorted.sort((a, b) -> Integer.compare(a.number, b.number));

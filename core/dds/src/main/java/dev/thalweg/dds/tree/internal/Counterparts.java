@@ -111,7 +111,7 @@ final class Counterparts {
                     duplicates.visit(top, (id, node) -> {
                         if (step.kind == Step.DETACH) {
                             // The removal itself still goes to the counterpart.
-                            var unused = counterpart(node);
+                            var _ = counterpart(node);
                             removed.put(id, node);
                         } else if (removed.containsKey(id) && removed.remove(id) != node) {
                             present.remove(id);

@@ -310,7 +310,7 @@ public final class Editor {
                 kept.add(write.name.tree == null ? inverse : new Inverse(write.name.tree, slot));
             } else if (write.node == null && commit.creates) {
                 Change fields = new Change();
-                var unused = new Creations(duplicates, duplicates.merged).merge(inverse.node(), current(slot).node,
+                var _ = new Creations(duplicates, duplicates.merged).merge(inverse.node(), current(slot).node,
                         fields, revision, true);
                 fields.steps.forEach(step -> kept.add(new Inverse(step.node, step.target)));
             }

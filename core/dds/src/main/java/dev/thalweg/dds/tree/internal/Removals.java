@@ -87,7 +87,7 @@ final class Removals implements DeletingKernel {
     }
 
     private boolean isBelowPendingRemoval(Node node) {
-        var unused = written();
+        var _ = written();
         if (timeline.detaching.isEmpty()) {
             return false;
         }

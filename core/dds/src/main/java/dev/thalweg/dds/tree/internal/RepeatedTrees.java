@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** An operation that edits a removed tree, or moves something out of it, contains a copy of that whole tree. */
@@ -52,7 +53,7 @@ final class RepeatedTrees implements RepeatedContent, Forest.Reading {
         inMessage.clear();
         for (Node tree : new ArrayList<>(repeated.keySet())) {
             if (isShown(tree)) {
-                int last = repeated.remove(tree);
+                int last = Objects.requireNonNull(repeated.remove(tree));
                 for (Node node : contents.getOrDefault(tree, Set.of())) {
                     if (!isShown(node)) {
                         repeated.merge(node, last, Math::max);

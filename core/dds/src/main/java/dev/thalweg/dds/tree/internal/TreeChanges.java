@@ -69,7 +69,7 @@ public final class TreeChanges implements Describer {
             }
         });
         // A tree keeps journals only while it has a listener.
-        Subscription unused = tree.subscribe(event -> {});
+        Subscription _ = tree.subscribe(event -> {});
     }
 
     /** Returns the nodes of the batch that has just been {@linkplain #finish finished}. Later calls find no change. */

@@ -55,7 +55,7 @@ public final class TreeRebuild {
             }
         });
         TreeKernel kernel = (TreeKernel) Objects.requireNonNull(ChannelDriver.undoKernel(tree));
-        var unused = kernel.edit(editor -> editor.replaceSchema(new TreeSchema(schema.root(), nodes)));
+        var _ = kernel.edit(editor -> editor.replaceSchema(new TreeSchema(schema.root(), nodes)));
     }
 
     private void collectRows(TreeContent content) {

@@ -76,7 +76,7 @@ final class Reversals {
      */
     private List<Reversal> retyped(String before, Splice edit) {
         if (!isInBlock(edit) || !onlyInserts(edit)) {
-            return List.of();
+            return new ArrayList<>();
         }
         for (int i = bursts.size() - 1; i >= Math.max(0, bursts.size() - MAX_UNDONE_BURSTS); i--) {
             Burst burst = bursts.get(i);
@@ -89,7 +89,7 @@ final class Reversals {
                 }
             }
         }
-        return List.of();
+        return new ArrayList<>();
     }
 
     /* A deleted word takes one of its spaces along, which the user then types again. */
@@ -148,7 +148,7 @@ final class Reversals {
                 }
             }
         }
-        return List.of();
+        return new ArrayList<>();
     }
 
     /* Returns the reversals of the bursts in which a user has removed some terms. */

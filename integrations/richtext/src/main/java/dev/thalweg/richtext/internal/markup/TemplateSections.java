@@ -76,7 +76,7 @@ final class TemplateSections {
     static List<Section> of(ParsedHtml column) {
         List<Pair> pairs = new TemplateSections(column.source.html).pairs;
         if (pairs.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         Map<Integer, Leaf> leaves = column.leaves.stream().filter(leaf -> leaf.token.isLocated())
                 .collect(Collectors.toMap(leaf -> leaf.token.start(), leaf -> leaf, (one, other) -> one));

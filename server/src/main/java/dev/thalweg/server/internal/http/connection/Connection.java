@@ -203,6 +203,6 @@ public final class Connection {
     }
 
     private void close() {
-        ChannelFuture unused = channel.close();
+        ChannelFuture _ = channel.close();
     }
 }

@@ -39,7 +39,7 @@ public final class Connections {
     public void opened(HttpConnection http, AcceptedChannels accepted) {
         Channel channel = accepted.take(http);
         if (channel == null) {
-            var unused = http.close();
+            var _ = http.close();
             return;
         }
         Connection connection = new Connection(this, new NettyLoop(channel.eventLoop(), fatal), channel, limits);

@@ -53,7 +53,7 @@ public final class ForwardedChannel extends AbstractChannel {
         /* Netty warns about each option of sockets that a channel does not know. */
         @Override
         public <T> boolean setOption(ChannelOption<T> option, T value) {
-            var unused = super.setOption(option, value);
+            var _ = super.setOption(option, value);
             return true;
         }
     };

@@ -79,7 +79,7 @@ final class MessageInflater extends WebSocketExtensionDecoder {
             try {
                 // A message can end directly after its final block, without the empty block that the tail completes.
                 if (!inflate(ByteBufUtil.getBytes(frame.content()), inflated) && last) {
-                    var unused = inflate(TAIL, inflated);
+                    var _ = inflate(TAIL, inflated);
                 }
             } catch (DataFormatException e) {
                 throw new Refused(WebSocketCloseStatus.INVALID_PAYLOAD_DATA, "A compressed frame is invalid");

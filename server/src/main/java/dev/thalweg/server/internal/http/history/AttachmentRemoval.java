@@ -61,7 +61,7 @@ public record AttachmentRemoval(Erasures erasures, ManagedStore store) {
      * @param after has an empty id for the first page
      */
     public JsonObject ofTenant(DocumentKey after, JsonObject body) throws Refusal, StoreException, ProtocolException {
-        var unused = seconds(body);
+        var _ = seconds(body);
         long end = System.nanoTime() + PAGE_NANOS;
         double count = 0;
         double bytes = 0;

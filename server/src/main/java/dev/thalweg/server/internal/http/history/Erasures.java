@@ -172,7 +172,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
             if (!changes(Redaction.ofUser(store, key, author, author), store, key)) {
                 return false;
             }
-            var unused = ask(key, arguments);
+            var _ = ask(key, arguments);
             return true;
         } catch (ProtocolException e) {
             failed.add(new Failed(id, 422, "The document " + id + " is damaged: " + e.getMessage()));

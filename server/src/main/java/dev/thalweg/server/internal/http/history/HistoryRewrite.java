@@ -108,7 +108,7 @@ final class HistoryRewrite {
         redactSummaries();
         activate(0);
         moveClientRefs(commit -> store(commit, commit.tree(), commit.parents()));
-        var unused = rewriteVersions(0, false);
+        var _ = rewriteVersions(0, false);
         new UnusedObjects(store, key).deleteAll(-1);
         rewriting.overwriteJournals();
     }
@@ -198,7 +198,7 @@ final class HistoryRewrite {
             if (summary.sequenceNumber() > point) {
                 buffer.readAhead(stored, i);
                 ContainerPast own = states.load(summary.id(), summary.sequenceNumber(), start.lastEdit());
-                var unused = own.erase(entries);
+                var _ = own.erase(entries);
                 previous = store(summary.commit(), write(PastStates.summary(own, removed, summary.state()), summary),
                         List.of(previous));
             }

@@ -77,7 +77,7 @@ record PastStates(Replicas replicas, DocumentKey key, DocumentStore store) {
         if (past == null) {
             return null;
         }
-        var unused = past.erase(past.erasableEntries());
+        var _ = past.erase(past.erasableEntries());
         return version(past, point);
     }
 

@@ -85,7 +85,7 @@ public final class Redaction {
             reader.accept(value);
             return value;
         });
-        var unused = reading.packedMessages();
+        var _ = reading.packedMessages();
         LogReader log = new LogReader(store, key, -1, LogReader.END);
         for (LoggedMessage message = log.next(); message != null; message = log.next()) {
             reading.message(message);

@@ -41,7 +41,7 @@ public record Restores(BiFunction<TokenClaims, Timers, ServiceFactory> clients) 
                     StoredHistory.MAX_SECONDS * 1000.0, unexpected::set, outcome);
         });
         // Only then has the client left the document.
-        var unused = response.whenComplete((result, error) -> machine.close());
+        var _ = response.whenComplete((result, error) -> machine.close());
         try {
             return response.get(2L * StoredHistory.MAX_SECONDS, TimeUnit.SECONDS);
         } catch (TimeoutException e) {

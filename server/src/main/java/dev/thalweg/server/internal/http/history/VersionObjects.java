@@ -202,7 +202,7 @@ final class VersionObjects {
     /* Clients stop at a message that they cannot read, and would show an earlier state. */
     private static void requireReadable(LoggedMessage message) throws Refusal {
         try {
-            var unused = SequencedMessage.read(new JsonReader(message.json(),
+            var _ = SequencedMessage.read(new JsonReader(message.json(),
                     new JsonLimits(JsonLimits.DEFAULT.maxDepth() - 1, JsonLimits.DEFAULT.maxLength())));
         } catch (ProtocolException e) {
             throw new Refusal(422, "The operation " + message.sequenceNumber() + " cannot be read: " + e.getMessage());

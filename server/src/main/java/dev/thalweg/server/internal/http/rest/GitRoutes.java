@@ -244,7 +244,7 @@ public final class GitRoutes {
         SummaryStore objects = objects(key);
         if (!(objects.objects().get(latest) instanceof GitCommit first) || !first.parents().isEmpty()
                 || !WatershedSummaries.isEmpty(objects, latest)) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<WatershedSummaries.Accepted> summaries = WatershedSummaries.latest(store, key, count + 1);
         List<JsonValue> versions = new ArrayList<>();

@@ -208,7 +208,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
     /* A repetition finds no document, but the keys of its attachments. */
     private JsonObject erase(DocumentKey key) throws Refusal, StoreException, IOException, InterruptedException {
         if (managed().header(key) != null || index.hasLocalFirst(key)) {
-            var unused = delete(key);
+            var _ = delete(key);
         }
         if (store() instanceof LogRewrite.Store files) {
             files.overwriteJournals();

@@ -50,10 +50,10 @@ public final class RestAccess {
     /** Throws with status 403 if a caller who may read a document lacks the scopes of a permission for it. */
     public static void requireScopes(Permission permission, TokenClaims claims) throws Refusal {
         if (permission == Permission.MANAGING_TOKEN) {
-            var unused = managing(claims, claims.documentId());
+            var _ = managing(claims, claims.documentId());
         } else if (permission == Permission.DOCUMENT_WRITER
                 || permission == Permission.DOCUMENT_EDITOR && !WriteScopes.allowAny(claims.scopes())) {
-            var unused = writing(claims);
+            var _ = writing(claims);
         }
     }
 

@@ -28,7 +28,7 @@ public abstract class ClientPeer implements Peer {
 
     /** Runs a task later, unless the connection has ended by then. */
     public void after(long millis, Runnable task) {
-        var unused = loop().after(millis, task);
+        var _ = loop().after(millis, task);
     }
 
     /** Runs a task when the frames so far have been sent, as far as the transport can tell. */

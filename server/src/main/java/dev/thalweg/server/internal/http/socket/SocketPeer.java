@@ -163,7 +163,7 @@ public final class SocketPeer extends ClientPeer {
     /** Sends a ping of the WebSocket protocol, which every client answers automatically. */
     void ping() {
         if (!closing) {
-            ChannelFuture unused = channelContext.writeAndFlush(new PingWebSocketFrame(), channelContext.voidPromise());
+            ChannelFuture _ = channelContext.writeAndFlush(new PingWebSocketFrame(), channelContext.voidPromise());
         }
     }
 
@@ -233,7 +233,7 @@ public final class SocketPeer extends ClientPeer {
         }
         closing = true;
         loop.execute(givenUp);
-        Future<Void> unused = socket.close(status, CloseReason.fitting(reason));
+        Future<Void> _ = socket.close(status, CloseReason.fitting(reason));
         after(GRACE_MILLIS, () -> {
             // Not the channel's own close(), which Vert.x handles as a request for another orderly close.
             ChannelFuture ignored = channelContext.close();
@@ -246,6 +246,6 @@ public final class SocketPeer extends ClientPeer {
         if (encoding.window() != null) {
             window = encoding.window();
         }
-        ChannelFuture unused = encoder.writeAndFlush(encoding.buffer().retainedDuplicate(), encoder.voidPromise());
+        ChannelFuture _ = encoder.writeAndFlush(encoding.buffer().retainedDuplicate(), encoder.voidPromise());
     }
 }

@@ -167,7 +167,7 @@ final class ClusterDocuments implements DocumentHost {
             case RelayMessage.Moved document -> cluster.prepare(document.document());
             case RelayMessage.Owned owned -> owned(owned.document());
             case RelayMessage.Ended ended -> {
-                var unused = local.close(ended.document(), ended.reason());
+                var _ = local.close(ended.document(), ended.reason());
             }
             case RelayMessage.Closed closed -> {
                 RelayedConnection connection = relayed.get(closed.connection());
@@ -270,7 +270,7 @@ final class ClusterDocuments implements DocumentHost {
     /** Closes a document that another node may already continue. */
     void lost(DocumentKey key) {
         if (!stopping && local.isOpen(key)) {
-            var unused = close(key);
+            var _ = close(key);
         }
     }
 
@@ -281,7 +281,7 @@ final class ClusterDocuments implements DocumentHost {
     /* Another node owns a document. */
     private void owned(DocumentKey key) {
         if (moving.remove(key)) {
-            var unused = close(key);
+            var _ = close(key);
             if (moving.isEmpty()) {
                 moved.complete(null);
             }
@@ -327,7 +327,7 @@ final class ClusterDocuments implements DocumentHost {
                 closed.complete(null);
             });
         }
-        var unused = CompletableFuture.allOf(ends.toArray(new CompletableFuture<?>[0]))
+        var _ = CompletableFuture.allOf(ends.toArray(new CompletableFuture<?>[0]))
                 .thenRun(() -> end.complete(null));
     }
 }

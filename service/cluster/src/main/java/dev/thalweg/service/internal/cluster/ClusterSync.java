@@ -155,7 +155,7 @@ final class ClusterSync implements SyncHost {
     void lost(DocumentKey document) {
         owned.remove(document);
         if (local.isLoaded(document)) {
-            var unused = release(document);
+            var _ = release(document);
         }
     }
 

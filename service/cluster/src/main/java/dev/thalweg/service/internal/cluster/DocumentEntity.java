@@ -90,7 +90,7 @@ final class DocumentEntity extends AbstractActor {
             handedOver = true;
             counts.handovers().incrementAndGet();
             var self = getSelf();
-            var unused = owned.handOver(key).whenComplete((closed, failure) -> self.tell(Closed.CLOSED, self));
+            var _ = owned.handOver(key).whenComplete((closed, failure) -> self.tell(Closed.CLOSED, self));
         }).match(Closed.class, closed -> getContext().stop(getSelf())).build();
     }
 }

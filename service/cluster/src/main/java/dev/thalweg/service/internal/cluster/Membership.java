@@ -113,7 +113,7 @@ final class Membership implements AutoCloseable {
 
     /** Starts to join. */
     void start() {
-        var unused = thread.scheduleWithFixedDelay(() -> run(member ? this::renew : this::search), 0, STEP_SECONDS,
+        var _ = thread.scheduleWithFixedDelay(() -> run(member ? this::renew : this::search), 0, STEP_SECONDS,
                 TimeUnit.SECONDS);
     }
 
@@ -254,7 +254,7 @@ final class Membership implements AutoCloseable {
         if (started == null || encryption == null) {
             encryption = new Encryption(credentials);
             started = node.start(encryption);
-            var unused = started.thenAcceptAsync(cluster -> run(() -> ask(cluster)), thread);
+            var _ = started.thenAcceptAsync(cluster -> run(() -> ask(cluster)), thread);
             return;
         }
         // The nodes that were found first may have been killed, and another one has created a new cluster.
@@ -311,7 +311,7 @@ final class Membership implements AutoCloseable {
         thread.shutdownNow();
         try {
             // A renewal that is under way would add the row again.
-            var unused = thread.awaitTermination(STEP_SECONDS, TimeUnit.SECONDS);
+            var _ = thread.awaitTermination(STEP_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -140,7 +140,7 @@ final class NodeSockets implements AutoCloseable {
         byte[] name = self.getBytes(StandardCharsets.UTF_8);
         connection.addListener((ChannelFuture connected) -> {
             if (connected.isSuccess()) {
-                ChannelFuture unused = connected.channel().write(Unpooled.buffer().writeInt(MAGIC_TLS));
+                ChannelFuture _ = connected.channel().write(Unpooled.buffer().writeInt(MAGIC_TLS));
                 connected.channel().pipeline().addFirst(handler(Objects.requireNonNull(encryption).engine(true)));
                 write(connected.channel(), new MessageWriter().number(NodeMessage.VERSION).bytes(name).toBytes());
             }
@@ -170,7 +170,7 @@ final class NodeSockets implements AutoCloseable {
 
     private static void write(Channel channel, byte[] chunk) {
         ByteBuf frame = channel.alloc().ioBuffer(Integer.BYTES + chunk.length).writeInt(chunk.length).writeBytes(chunk);
-        ChannelFuture unused = channel.writeAndFlush(frame, channel.voidPromise());
+        ChannelFuture _ = channel.writeAndFlush(frame, channel.voidPromise());
     }
 
     /** Closes the connection to a node. The next chunk opens a new one. */
@@ -198,7 +198,7 @@ final class NodeSockets implements AutoCloseable {
 
     private static void close(Channel channel) {
         // Nothing depends on the result.
-        ChannelFuture unused = channel.close();
+        ChannelFuture _ = channel.close();
     }
 
     @Override
@@ -272,7 +272,7 @@ final class NodeSockets implements AutoCloseable {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
-            ChannelFuture unused = target.writeAndFlush(bytes, target.voidPromise());
+            ChannelFuture _ = target.writeAndFlush(bytes, target.voidPromise());
             context.channel().config().setAutoRead(target.isWritable());
         }
 

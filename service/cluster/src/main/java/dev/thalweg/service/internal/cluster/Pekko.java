@@ -57,7 +57,7 @@ final class Pekko {
         ActorSystemSetup setup = ActorSystemSetup
                 .create(BootstrapSetup.create(own.withFallback(rest)).withClassloader(loader))
                 .and(new RemovalLease.Database(database));
-        return ActorSystem.create(NAME, setup.and(SSLEngineProviderSetup.create(unused -> encryption)));
+        return ActorSystem.create(NAME, setup.and(SSLEngineProviderSetup.create(_ -> encryption)));
     }
 
     /** Returns the port at which a system listens on the loopback interface. */
@@ -70,7 +70,7 @@ final class Pekko {
         if (system.getWhenTerminated().toCompletableFuture().isDone()) {
             return;
         }
-        var unused = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason());
+        var _ = CoordinatedShutdown.get(system).runAll(CoordinatedShutdown.jvmExitReason());
         try {
             system.getWhenTerminated().toCompletableFuture().get(limit.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {

@@ -153,7 +153,7 @@ public final class ServiceCluster implements AutoCloseable {
         public void reload() {
             LOG.log(System.Logger.Level.INFO, "{0} loads its documents again, because another cluster may have changed"
                     + " them, or the database was restored", self);
-            var unused = started.thenAccept(system -> system.getEventStream().publish(DocumentEntity.Reload.RELOAD));
+            var _ = started.thenAccept(system -> system.getEventStream().publish(DocumentEntity.Reload.RELOAD));
         }
 
         @Override
@@ -202,7 +202,7 @@ public final class ServiceCluster implements AutoCloseable {
             if (!closing) {
                 started = new CompletableFuture<>();
                 steps.forEach(this::afterStart);
-                var unused = join(database);
+                var _ = join(database);
             }
         }
     }
@@ -213,7 +213,7 @@ public final class ServiceCluster implements AutoCloseable {
     }
 
     private void afterStart(Consumer<ActorSystem> step) {
-        var unused = started.thenAccept(step).exceptionally(failure -> {
+        var _ = started.thenAccept(step).exceptionally(failure -> {
             joined.completeExceptionally(failure);
             return null;
         });

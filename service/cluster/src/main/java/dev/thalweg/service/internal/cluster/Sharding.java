@@ -67,7 +67,7 @@ final class Sharding {
 
     /* Pekko would also wait until all requests have found an owner, and there is none if all nodes are stopping. */
     private void stopIfEmpty() {
-        var unused = Patterns.ask(region, ShardRegion.getShardRegionStateInstance(), CHECK).thenAccept(answer -> {
+        var _ = Patterns.ask(region, ShardRegion.getShardRegionStateInstance(), CHECK).thenAccept(answer -> {
             if (answer instanceof ShardRegion.CurrentShardRegionState state && state.getShards().isEmpty()
                     && state.getFailed().isEmpty()) {
                 region.tell(PoisonPill.getInstance(), ActorRef.noSender());

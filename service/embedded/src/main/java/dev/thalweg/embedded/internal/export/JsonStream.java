@@ -39,7 +39,7 @@ final class JsonStream {
     static String compact(String json) throws ProtocolException {
         try {
             JsonStream stream = new JsonStream(new StringReader(json));
-            var unused = stream.next();
+            var _ = stream.next();
             return stream.value();
         } catch (IOException e) {
             throw new IllegalStateException(e);
@@ -68,7 +68,7 @@ final class JsonStream {
 
     /** Moves to the end of the value that begins with the current token, without keeping it in memory. */
     void skip() throws IOException, ProtocolException {
-        var unused = read(parser::skipChildren);
+        var _ = read(parser::skipChildren);
     }
 
     /* The parser limits the depth. */

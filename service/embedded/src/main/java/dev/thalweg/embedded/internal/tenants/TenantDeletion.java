@@ -94,7 +94,7 @@ public final class TenantDeletion implements AutoCloseable {
             } while (deleteDocuments(tenant));
             if (continues(tenant)) {
                 // The log and the health tell of versions that remain.
-                var unused = ExternalBlobs.of(parts.store()).purge(tenant.id(), null);
+                var _ = ExternalBlobs.of(parts.store()).purge(tenant.id(), null);
                 deleteNames(tenant.id());
             }
             if (continues(tenant)) {

@@ -244,7 +244,7 @@ public final class AttachmentKeys {
 
     private void update(String sql, Object... values) throws StoreException {
         try (Connection connection = pool.getConnection()) {
-            var unused = execute(connection, sql, values);
+            var _ = execute(connection, sql, values);
         } catch (SQLException e) {
             throw failed(e);
         }

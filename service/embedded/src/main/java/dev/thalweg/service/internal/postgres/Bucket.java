@@ -91,7 +91,7 @@ final class Bucket implements AutoCloseable {
                 LOG.log(System.Logger.Level.ERROR, message, e);
             }
             failures.put(action, new Failure(message, System.nanoTime()));
-            var unused = probe();
+            var _ = probe();
             throw ExternalBlobs.Unavailable.because(message);
         } catch (InterruptedException e) {
             throw interrupted(e);
@@ -103,7 +103,7 @@ final class Bucket implements AutoCloseable {
         try {
             for (int waited = 0; waited < CALL_SECONDS * 1000 && !isDone(running, POLL_MILLIS); waited += POLL_MILLIS) {
                 requireNoOutage();
-                var unused = probe();
+                var _ = probe();
             }
             return running.get(0, TimeUnit.SECONDS);
         } finally {
@@ -148,7 +148,7 @@ final class Bucket implements AutoCloseable {
     void requireAvailable() throws StoreException {
         try {
             if (!probed || outage != null) {
-                var unused = isDone(probe(), probed ? RECOVERY_MILLIS : Long.MAX_VALUE);
+                var _ = isDone(probe(), probed ? RECOVERY_MILLIS : Long.MAX_VALUE);
             }
         } catch (InterruptedException e) {
             throw interrupted(e);

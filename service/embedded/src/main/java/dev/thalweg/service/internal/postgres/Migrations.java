@@ -22,7 +22,7 @@ public final class Migrations {
         DataSource source = flyway.getDataSource();
         try (Connection connection = source.getConnection()) {
             Connection shared = replacing(Connection.class, connection, "close", (proxy, method, arguments) -> null);
-            var unused = flyway
+            var _ = flyway
                     .dataSource(replacing(DataSource.class, source, "getConnection", (proxy, method, none) -> shared))
                     .load().migrate();
         }

@@ -37,7 +37,7 @@ public final class NodeReleases implements AutoCloseable {
         this.links = links;
         update("DELETE FROM node_release WHERE seen < clock_timestamp() - interval '1 hour'");
         renew();
-        var unused = thread.scheduleWithFixedDelay(this::renew, RENEW_SECONDS, RENEW_SECONDS, TimeUnit.SECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::renew, RENEW_SECONDS, RENEW_SECONDS, TimeUnit.SECONDS);
     }
 
     private void renew() {

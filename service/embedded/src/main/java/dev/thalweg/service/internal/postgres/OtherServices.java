@@ -73,7 +73,7 @@ public final class OtherServices implements AutoCloseable {
 
     static OtherServices watch(DataSource database, Consumer<String> report) {
         OtherServices others = new OtherServices(database, SINGLE + " AND NOT waiting", report);
-        var unused = others.thread.scheduleWithFixedDelay(others::check, RENEW_SECONDS, RENEW_SECONDS,
+        var _ = others.thread.scheduleWithFixedDelay(others::check, RENEW_SECONDS, RENEW_SECONDS,
                 TimeUnit.SECONDS);
         return others;
     }
@@ -91,7 +91,7 @@ public final class OtherServices implements AutoCloseable {
 
     private void check() {
         try {
-            var unused = look();
+            var _ = look();
         } catch (SQLException e) {
             // Outages are reported by the store.
             LOG.log(System.Logger.Level.DEBUG, "The other services of the database cannot be determined", e);

@@ -157,7 +157,7 @@ final class PoolerConnection implements InvocationHandler {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // as for the objects of the driver
+    /* Compares by identity, as the objects of the driver do. */
     private static boolean isSame(Object proxy, Object other) {
         return proxy == other;
     }

@@ -104,14 +104,14 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         worker = threads;
         var unusedProbes = threads.scheduleWithFixedDelay(() -> {
             if (watched.isDown()) {
-                var unused = watched.probe();
+                var _ = watched.probe();
             }
         }, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
         var unusedClaims = threads.scheduleWithFixedDelay(claim::check, 0, claim.period().toMillis(),
                 TimeUnit.MILLISECONDS);
         var unusedSweeps = threads.scheduleWithFixedDelay(() -> {
             try {
-                var unused = watched.probe();
+                var _ = watched.probe();
                 sweep(delay);
             } catch (StoreException | RuntimeException e) {
                 // The bucket and the store report their outages.
@@ -130,7 +130,7 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
     }
 
     private PrefixOwner owner() throws StoreException {
-        var unused = bucket();
+        var _ = bucket();
         return Objects.requireNonNull(owner);
     }
 

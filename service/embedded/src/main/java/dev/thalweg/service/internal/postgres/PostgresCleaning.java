@@ -86,7 +86,7 @@ final class PostgresCleaning {
     void replaceLog(DocumentKey document, List<LoggedMessage> messages) throws StoreException {
         int first = messages.get(0).sequenceNumber();
         int last = messages.get(messages.size() - 1).sequenceNumber();
-        var unused = change("replace the log of " + document, connection -> {
+        var _ = change("replace the log of " + document, connection -> {
             long key;
             try (PreparedStatement update = connection.prepareStatement("UPDATE document SET head = ?,"
                     + " epoch = ? WHERE tenant = ? AND id = ? AND head < ? RETURNING key")) {
@@ -197,7 +197,7 @@ final class PostgresCleaning {
     }
 
     void forgetUploads(DocumentKey document, double before) throws StoreException {
-        var unused = change("delete the times of uploads to " + document, connection -> {
+        var _ = change("delete the times of uploads to " + document, connection -> {
             try (PreparedStatement delete = connection.prepareStatement("DELETE FROM upload WHERE document ="
                     + " (SELECT key FROM document WHERE tenant = ? AND id = ?) AND time < ?")) {
                 PostgresWriter.named(delete, document);

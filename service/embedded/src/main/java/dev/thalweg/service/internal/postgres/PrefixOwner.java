@@ -74,7 +74,7 @@ final class PrefixOwner {
     /** Makes or advances the claim of this database. The owner refuses the claims of others. */
     void check() {
         try {
-            var unused = step();
+            var _ = step();
         } catch (StoreException | RuntimeException e) {
             // The bucket and the store report their outages.
             LOG.log(System.Logger.Level.DEBUG, "The owner of the prefix cannot be determined now", e);
@@ -138,7 +138,7 @@ final class PrefixOwner {
                 owned = claim.key();
             }
             for (String other : state == State.OWNER ? others : List.<String>of()) {
-                var unused = bucket.call(ACTION, store -> {
+                var _ = bucket.call(ACTION, store -> {
                     store.delete(other);
                     return other;
                 });

@@ -152,7 +152,7 @@ public final class Redline {
      */
     public static void requireWritable(byte[] bytes) {
         PatchedPackage file = new PatchedPackage(bytes, OutputStream.nullOutputStream());
-        var unused = file.stories();
+        var _ = file.stories();
         List.of("settings", "styles", "numbering", "comments").forEach(file::ensure);
         file.finish();
     }

@@ -20,6 +20,7 @@ import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.ReferenceField;
 import dev.thalweg.richtext.word.internal.write.PictureWriter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -184,7 +185,7 @@ final class RedlineContent implements Content {
         List<Node> field = new ArrayList<>(Fields.start(ReferenceField.instruction(value(unit, "form"),
                 Attributes.TRUE.equals(unit.traits.values().get("numeric")), name)));
         field.addAll(List.of(label, Fields.end()));
-        return field;
+        return Collections.unmodifiableList(field);
     }
 
     /** Marks the targets of the new references. Word cannot track that. */

@@ -323,7 +323,7 @@ final class Differences {
         restored = Tags.deletion(before) != null && (restored || deletion == null);
         if (comesBack(sentAt)) {
             passWordsThatComeBack(sentAt);
-            var unused = inserted(at);
+            var _ = inserted(at);
             return;
         } else if (source == FlatText.NONE || covered) {
             return;
@@ -358,7 +358,7 @@ final class Differences {
             if (source != FlatText.NONE && source != place) {
                 return;
             }
-            var unused = pass(at);
+            var _ = pass(at);
         }
     }
 

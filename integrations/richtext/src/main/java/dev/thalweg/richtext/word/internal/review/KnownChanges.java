@@ -48,7 +48,7 @@ final class KnownChanges {
         }
         // A deletion is one word with its replacement, and the sent text lacks it once it is accepted.
         int[] returnedToSent = adopt(sent.text, returned.text, attributes -> Tags.deletion(attributes) == null);
-        int[] unused = adopt(sent.text, returned.text, attributes -> true);
+        int[] _ = adopt(sent.text, returned.text, attributes -> true);
         return acceptedDeletions(returned.text, returnedToSent);
     }
 

@@ -31,7 +31,7 @@ public final class ServiceCalls {
     static <T> void store(SharedDocument<T> document, Consumer<T> change) {
         CompletableFuture<@Nullable Void> refused = new CompletableFuture<>();
         // The client would otherwise send the edit again until there is space.
-        var unused = document.onDeferredEdit(edit -> {
+        var _ = document.onDeferredEdit(edit -> {
             if (edit != null && FullQuota.of(edit).isPresent()) {
                 refused.completeExceptionally(new ServiceException(Failure.permanent(429, edit.reason())));
             }
