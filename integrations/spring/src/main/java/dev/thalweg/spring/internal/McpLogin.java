@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
@@ -97,7 +98,8 @@ final class McpLogin {
         if (cause instanceof OAuth2AuthenticationException refusal
                 && refusal.getError() instanceof BearerTokenError error) {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, challenge + ", error=\"" + error.getErrorCode() + "\"");
-            refuse(response, error.getHttpStatus().value(), error.getErrorCode(), error.getDescription());
+            refuse(response, error.getHttpStatus().value(), error.getErrorCode(),
+                    Objects.requireNonNullElse(error.getDescription(), error.getErrorCode()));
         } else {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, challenge);
             refuse(response, 401, "unauthorized", "Log in at " + settings.issuer());

@@ -43,7 +43,7 @@ public record Database(Product product, boolean isolatesBySql, int lockMillis) {
             return 1000;
         }
         // In a deadlock, the link must give up before PostgreSQL looks for a transaction to abort.
-        return jdbc.queryForList("select setting from pg_settings where name = 'deadlock_timeout'", Integer.class)
+        return jdbc.query("select setting from pg_settings where name = 'deadlock_timeout'", (row, _) -> row.getInt(1))
                 .stream().map(millis -> Math.clamp(millis / 5, 1, MAX_LOCK_MILLIS)).findFirst().orElse(MAX_LOCK_MILLIS);
     }
 

@@ -191,17 +191,17 @@ class TransactionCall<T> implements TransactionOperations {
     }
 
     @Override
-    public final <V> V execute(TransactionCallback<V> body) {
+    public final <V extends @Nullable Object> V execute(TransactionCallback<V> body) {
         return transaction(TransactionDefinition.withDefaults(), body);
     }
 
-    private <V> V transaction(TransactionDefinition definition, TransactionCallback<V> body) {
+    private <V extends @Nullable Object> V transaction(TransactionDefinition definition, TransactionCallback<V> body) {
         TransactionTemplate template = new TransactionTemplate(transactions.manager, definition);
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         AtomicReference<@Nullable RuntimeException> first = new AtomicReference<>();
         beginWaiting();
         try {
-            return Objects.requireNonNull(template.execute(status -> {
+            return template.execute(status -> {
                 try {
                     requireNotAbandoned();
                     V value = body.doInTransaction(status);
@@ -211,7 +211,7 @@ class TransactionCall<T> implements TransactionOperations {
                     first.set(e);
                     throw e;
                 }
-            }));
+            });
         } catch (RuntimeException e) {
             // On a lost connection, the failure of the rollback hides the cause.
             throw Objects.requireNonNullElse(first.get(), e);
