@@ -227,8 +227,9 @@ class Practice {
         sql.update("merge into breed (id, tenant) values (1, null), (2, 'acme'), (3, 'rival')");
         sql.update("insert into client (id, version, tenant, city, number, fee, pet_count, notes)"
                 + " values (?, 0, 'acme', 'Bath', '555', 4, 2, null)", key);
-        sql.update("insert into animal (client, place, version, name, weight, registered, rank, breed_id) values"
-                + " (?, 0, 0, 'Ari', 7, '2021-05-04', 0, 1), (?, 1, 0, 'Bo', 9, null, 2, null)", key, key);
+        sql.update("insert into animal (client, place, version, name, weight, registered, rank, breed_id, created)"
+                + " values (?, 0, 0, 'Ari', 7, '2021-05-04', 0, 1, now()), (?, 1, 0, 'Bo', 9, null, 2, null, now())",
+                key, key);
         sql.update("insert into treatment (animal, name) select id, 'Shot' from animal where client = ? and place = 0",
                 key);
         sql.update("insert into scan (client, name, finding) values (?, 'Leg', 'Broken')", key);

@@ -279,8 +279,8 @@ class RestoredClientTest {
     @Test
     void manyRowsReturnThatWereDeletedOneByOne() {
         create();
-        sql.update("insert into animal (client, place, version, name, rank)"
-                + " select ?, x, 0, concat('Pup', x), x from system_range(2, ?)", key, MANY - 1);
+        sql.update("insert into animal (client, place, version, name, rank, created)"
+                + " select ?, x, 0, concat('Pup', x), x, now() from system_range(2, ?)", key, MANY - 1);
         sql.update("update client set pet_count = ? where id = ?", MANY, key);
         catchUp();
         int point = page.sequenceNumber();

@@ -30,8 +30,8 @@ import org.springframework.util.FileSystemUtils;
 @Tag("slow")
 class ExistingApplicationTest {
     private static final Pattern OPTIONAL = Pattern.compile("test-classes|starter-security|flyway|actuator|webflux"
-            + "|spring-security-(?!core|crypto)|spring-(ai|test|boot-test|boot-health)|micrometer-core|reactor|awssdk"
-            + "|pekko|(thalweg-|/)(s3|agents|testkit|fakes)[-/]|service[-/]cluster");
+            + "|spring-security-(?!core|crypto)|spring-(ai|test)|spring-boot-(test|health|security|micrometer|thymeleaf)"
+            + "|micrometer-(core|jakarta)|reactor|awssdk|pekko|(thalweg-|/)(s3|agents|testkit|fakes)[-/]|service[-/]cluster");
     private static final Pattern ADDED = Pattern
             .compile("/target/|/dev/thalweg/|spring-security|vertx|netty|sqlite|postgres|nimbus|jsoup|commonmark");
     private static final Duration LIMIT = Duration.ofMinutes(5);
