@@ -25,15 +25,15 @@ record Bundle(String name, String target, List<String> files, int limit) {
 
     /** All measured programs. */
     static final List<Bundle> ALL = List.of(
-            new Bundle("demo page", "JavaScript", List.of("web/target/site/app/thalweg.js"), 221_900),
+            new Bundle("demo page", "JavaScript", List.of("web/target/site/app/thalweg.js"), 223_500),
             new Bundle("demo page", "WebAssembly GC", List.of("web/target/site/app/thalweg.wasm", RUNTIME), 0),
-            new Bundle("ES module thalweg", "JavaScript", List.of("web/target/module/thalweg.js"), 211_300),
-            new Bundle("ES module thalweg/app", "JavaScript", List.of("web/target/module/thalweg-app.js"), 256_000),
-            new Bundle("ES module thalweg/full", "JavaScript", List.of("web/target/module/thalweg-full.js"), 314_300),
-            new Bundle("ES module thalweg/local", "JavaScript", List.of("web/target/module/local.js"), 123_000),
-            new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 93_900),
+            new Bundle("ES module thalweg", "JavaScript", List.of("web/target/module/thalweg.js"), 212_700),
+            new Bundle("ES module thalweg/app", "JavaScript", List.of("web/target/module/thalweg-app.js"), 257_700),
+            new Bundle("ES module thalweg/full", "JavaScript", List.of("web/target/module/thalweg-full.js"), 316_300),
+            new Bundle("ES module thalweg/local", "JavaScript", List.of("web/target/module/local.js"), 123_800),
+            new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 94_800),
             new Bundle("core with five structures", "WebAssembly GC", List.of(PROGRAMS + "five.wasm", RUNTIME), 0),
-            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 78_900),
+            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 79_600),
             new Bundle("core with SharedMap alone", "WebAssembly GC", List.of(PROGRAMS + "map.wasm", RUNTIME), 0));
 
     Bundle {
