@@ -82,6 +82,12 @@ export default async function play({ module, url }) {
         }
     });
 
+    try {
+        ada.initialObjects.shaped.set("much", { text: "t", rank: 10 });
+    } catch (error) {
+        refused.push(error.message.match(/from .*/)[0]);
+    }
+
     // Values of a shape, and one that another program wrote.
     ada.initialObjects.shaped.set("good", { text: "t", rank: 9, due: "noon", more: 1 });
     ada.initialObjects.shaped.structure.set("odd", { text: 1 });

@@ -82,7 +82,7 @@ class EsModuleIT {
                 ["meanwhile",true],["offline",true]],"directory":[["level",3],["gate","open"]],"cell":"cell",
                 "counter":103,"register":"shut","queue":["second"],"pact":"no wake","claim":"Ada","orSet":["punt"],
                 "tally":4},"summarized":true,"people":["Ada","Bob"],"readOnly":true,
-                "refused":["unreadable","argument","argument","argument"],"shaped":[
+                "refused":["unreadable","argument","argument","argument","from 0 to 9, was 10"],"shaped":[
                 {"kind":"decoded","value":{"text":"t","rank":9,"due":"noon"}},
                 {"kind":"notDecoded","raw":{"text":1},"reason":"value.text must be a string, was number"},
                 {"kind":"absent"},{"type":"circle","radius":2}]}"""));
