@@ -57,9 +57,7 @@ class CoreRulesTest {
     private static final Map<String, Set<String>> EXCEPTIONS = Map.of(
             // Its writer ids must be random, and the method that programs call has no platform.
             ROOT + "replication.log.ReplicaLog", Set.of("java.lang.Math.random"),
-            // Only the service reads histories and restores them.
-            ROOT + "history.internal.HistoryException", Set.of("java.lang.Exception.<init>"),
-            ROOT + "restore.internal.RestoreRefused", Set.of("java.lang.RuntimeException.<init>"),
+            // Only the service restores versions.
             ROOT + "restore.internal.TextMatch", Set.of("java.lang.Character.isIdeographic"));
 
     @Test

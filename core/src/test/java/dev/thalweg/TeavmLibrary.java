@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class TeavmLibrary {
     private static final String PREFIX = "org.teavm.classlib.";
 
-    /** The members of each class, including the inherited ones, all with their names in the JDK. */
+    /** The members of each class, with their names in the JDK. TeaVM lets classes inherit constructors, too. */
     private static final Map<String, Set<String>> MEMBERS = new ClassFileImporter()
             .importPackages(PREFIX + "java").stream()
             .collect(Collectors.toMap(type -> inJdk(type.getName()), TeavmLibrary::members, (one, _) -> one));
@@ -27,7 +27,7 @@ final class TeavmLibrary {
     }
 
     private static Set<String> members(JavaClass type) {
-        return Stream.concat(type.getConstructors().stream(),
+        return Stream.concat(type.getAllConstructors().stream(),
                 Stream.concat(type.getAllMethods().stream(), type.getAllFields().stream()))
                 .map(each -> inJdk(member(each.getFullName(), each.getOwner().getName()))).collect(Collectors.toSet());
     }
