@@ -689,7 +689,7 @@ public final class EmbeddedService implements AutoCloseable {
          * Starts the service, and waits until it listens. Tables are created or updated; in PostgreSQL, they have a
          * Flyway history of their own. If a dependency is missing, the error names it.
          *
-         * @throws IllegalStateException without a tenant, a place for the documents, Vert.x 5 or Netty 4.2
+         * @throws IllegalStateException without a tenant, a place for the documents, Vert.x 5 or Netty 4.2.17
          * @throws ServerException if the port, the folder or the database cannot be used. Nothing is left open
          */
         public EmbeddedService start() throws ServerException {

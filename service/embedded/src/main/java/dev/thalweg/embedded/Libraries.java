@@ -35,9 +35,13 @@ final class Libraries {
                     + ". Select io.vertx:vertx-core 5, or run thalweg-service.jar as a process of its own and connect"
                     + " with ThalwegClient of thalweg-jvm, which needs no Vert.x.");
         }
-        if (!present("io.netty.channel.IoHandler", loader)) {
-            throw new IllegalStateException("The embedded service needs Netty 4.2, but the application has an earlier"
-                    + " version or none. Select 4.2 for all artifacts of io.netty, for example with netty-bom.");
+        try {
+            // The latest addition to Netty that Vert.x uses.
+            var _ = Class.forName("io.netty.handler.codec.http.HttpMethod", false, loader).getField("QUERY");
+        } catch (ReflectiveOperationException | LinkageError e) {
+            throw new IllegalStateException("The embedded service needs Netty 4.2.17 or newer, but the application has"
+                    + " an earlier version or none. Take a later patch release of Spring Boot, or select that version"
+                    + " for all artifacts of io.netty, for example with netty-bom.");
         }
     }
 

@@ -10,7 +10,7 @@ class LibrariesTest {
     @CsvSource(delimiter = '|', textBlock = """
             io.vertx.core.internal.    | needs Vert.x 5, but the application has an earlier version
             io.vertx.                  | needs Vert.x 5, but the application has none
-            io.netty.channel.IoHandler | needs Netty 4.2
+            io.netty.handler.codec.    | needs Netty 4.2.17
             """)
     void namesTheVersionThatIsNeeded(String hidden, String message) {
         ClassLoader application = new ClassLoader(LibrariesTest.class.getClassLoader()) {
