@@ -37,6 +37,9 @@ class JsonCodecTest {
     /* An invalid escape, which Jackson accepts because it looks only at the lower byte of a digit. */
     private static final Pattern WIDE_DIGIT = Pattern
             .compile("(?<!\\\\)(\\\\\\\\)*\\\\[u]\\p{XDigit}{0,3}[^\\x00-\\xff]");
+    /* Unlike JavaScript, Jackson accepts an unpaired surrogate in a name only if it is not escaped. */
+    private static final Pattern ESCAPED_SURROGATE = Pattern
+            .compile("(?<!\\\\)((?:\\\\\\\\)*)\\\\[u]([dD][89a-fA-F]\\p{XDigit}{2})");
 
     @Test
     void eachReadsWhatTheOtherWrites() {
@@ -107,10 +110,12 @@ class JsonCodecTest {
     }
 
     /* Jackson-jr reads a stream of values with numbers of any size. A JSON text is one value, and our numbers are doubles. */
-    private static Optional<JsonValue> jacksonReads(String text) {
-        if (WIDE_DIGIT.matcher(text).find()) {
+    private static Optional<JsonValue> jacksonReads(String json) {
+        if (WIDE_DIGIT.matcher(json).find()) {
             return Optional.empty();
         }
+        String text = ESCAPED_SURROGATE.matcher(json)
+                .replaceAll(escape -> "$1" + (char) Integer.parseInt(escape.group(2), 16));
         try {
             int values = 0;
             try (JsonParser parser = JACKSON.createParser(text)) {
