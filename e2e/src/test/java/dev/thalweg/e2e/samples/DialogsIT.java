@@ -248,7 +248,8 @@ class DialogsIT extends ShopPages {
 
     private void typeUnfinished(Page page, String label, String text) {
         go(page, "/launches/" + id);
-        type(control(page, label), text);
+        // Vuetify gives the calendar the label of its input.
+        type(control(page, label).and(page.locator("input")), text);
         assertThat(status(page)).hasAttribute("data-thalweg-state", "unsaved");
     }
 }
