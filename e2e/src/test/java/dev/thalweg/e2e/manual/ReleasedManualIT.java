@@ -56,7 +56,7 @@ class ReleasedManualIT {
     }
 
     @Test
-    void theNpmPackageExportsOnlyWhatThisManualOrThePresentOneNeeds() throws IOException {
+    void theNpmPackageHasTheListedExports() throws IOException {
         Samples.install("integrations/js");
         ProcessCommand.of("node", "exports.test.mjs").folder(ROOT.resolve("e2e/module")).run();
     }
