@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -33,6 +34,7 @@ class ReleasedManualIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final Pattern STEP = Pattern.compile("(?m)^Step: (.+)$");
+    private static final Pattern UPGRADE_STEPS = Pattern.compile("(?s)\n### Upgrade steps\n.*");
 
     @TempDir
     static Path manual;
@@ -53,6 +55,26 @@ class ReleasedManualIT {
                     .as("the steps before %s", parts[i].lines().findFirst().orElseThrow()).isNotEmpty()
                     .allSatisfy(step -> assertThat(notes).as("CHANGELOG.md").contains("\n| " + step + " |"));
         }
+    }
+
+    @Test
+    void eachNameThatHasLeftTheApiHasAnUpgradeStep() throws IOException {
+        String last = Files.readString(ROOT.resolve("e2e/released/last")).strip();
+        Path released = ROOT.resolve("e2e/released/api-" + last + ".txt");
+        assertThat(released).as("the copy of the last release's api.txt; see e2e/released/README.md").exists();
+        List<String> present = Files.readAllLines(ROOT.resolve("api.txt"));
+        List<String> gone = Files.readAllLines(released).stream()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#") && !present.contains(line)).toList();
+        String notes = Files.readString(ROOT.resolve("CHANGELOG.md")).split("\n## ", -1)[1];
+        String steps = UPGRADE_STEPS.matcher(notes).results().map(MatchResult::group).findFirst().orElse("");
+
+        // The step of a type also covers its nested types.
+        List<String> unnamed = gone.stream()
+                .filter(line -> gone.stream().noneMatch(outer -> line.startsWith(outer + ".")))
+                .filter(line -> !steps.contains("`" + line.substring(line.indexOf(' ') + 1) + "`")).toList();
+        assertThat(unnamed).withFailMessage("These names of the last release have left api.txt. Restore each, or "
+                + "write it as `Name` into the upgrade steps of the newest version in CHANGELOG.md, and say what "
+                + "replaces it.%n%s", String.join("\n", unnamed)).isEmpty();
     }
 
     @Test
