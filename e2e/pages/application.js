@@ -8,7 +8,7 @@ import "thalweg/elements";
 import "thalweg/elements.css";
 import { clearStore, SharedMap, SharedString, ThalwegClient } from "thalweg/full";
 import { AttachedImages } from "thalweg/images/tiptap";
-import { sendUnsent } from "thalweg/stores";
+import { sendUnsent, unsavedDocumentsStore } from "thalweg/stores";
 import { Collaboration } from "thalweg/tiptap";
 
 export const schema = { initialObjects: { text: SharedString, fields: SharedMap, comments: SharedMap } };
@@ -48,7 +48,7 @@ window.addPhoto = async (name) => {
 };
 
 window.asks = () => !dispatchEvent(new Event("beforeunload", { cancelable: true }));
-Object.assign(window, { clearStore, sendUnsent });
+Object.assign(window, { clearStore, sendUnsent, unsavedDocumentsStore });
 
 /** Whether writes fail as with a full disk. Chromium would notice a lowered quota only after up to 30 seconds. */
 window.storageFull = false;

@@ -12,6 +12,8 @@ import { key, threadOf, threadsAt, type Highlights } from "./highlights.js";
 import type { CommentOptions, Comments, TextRange } from "./index.js";
 import { anchorsOf, INTERNAL_NOT_PRINTED, isWithdrawn } from "./shared.js";
 
+export { threadsAt };
+
 export interface HighlightOptions {
     /** The threads of the text that the editor shows. */
     readonly comments: Comments;

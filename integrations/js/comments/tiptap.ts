@@ -3,7 +3,7 @@
 import { Extension } from "@tiptap/core";
 import { addComment, commentHighlights, selectThread, type AddOptions, type HighlightOptions } from "./prosemirror.js";
 
-export type { AddOptions, HighlightOptions } from "./prosemirror.js";
+export { threadsAt, type AddOptions, type HighlightOptions } from "./prosemirror.js";
 
 declare module "@tiptap/core" {
     interface Commands<ReturnType> {

@@ -8,6 +8,7 @@ export { statusStore, type Status } from "./status.js";
 export { affectedBy, returnedWorkStore, type Affected } from "./returned.js";
 export type { Store } from "./store.js";
 export type { ReturnedValue } from "./typed.js";
+export { unsavedDocumentsStore, type UnsavedDocument } from "./unsaved.js";
 export { sendUnsent, unsentDocuments, type UnsentDocument, type UnsentOptions } from "./unsent.js";
 export { treeStore, valueStore, type ValueSource } from "./values.js";
 export { whenSaved } from "./work.js";

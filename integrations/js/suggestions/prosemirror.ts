@@ -17,6 +17,8 @@ import type { Author, DecisionOptions, Suggestions } from "./index.js";
 import type { Runs } from "./runs.js";
 import { runsOf } from "./shared.js";
 
+export { suggestionsAt };
+
 /* Editors read the composed text from the page shortly after the event. */
 const COMPOSITION_END_MILLIS = 60;
 

@@ -4,7 +4,7 @@ import { Extension, type CommandProps } from "@tiptap/core";
 import type { DecisionOptions } from "./index.js";
 import { acceptSuggestion, declineSuggestion, selectSuggestion, suggestionHighlights, type HighlightOptions } from "./prosemirror.js";
 
-export type { HighlightOptions } from "./prosemirror.js";
+export { suggestionsAt, type HighlightOptions } from "./prosemirror.js";
 
 declare module "@tiptap/core" {
     interface Commands<ReturnType> {

@@ -128,6 +128,8 @@ class PagesIT {
         go("page-1");
         assertThat(status).hasText("Not saved yetUnsaved: Page 2");
         assertEquals(true, page.evaluate("asks()"));
+        assertEquals(List.of("page-2 false false"), page.evaluate(
+                "unsavedDocumentsStore(client).get().map(each => `${each.container.id} ${each.shown} ${each.stored}`)"));
 
         wiki.withdrawn.add("page-2");
         page.evaluate("left.connect()");
