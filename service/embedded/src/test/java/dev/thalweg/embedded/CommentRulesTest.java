@@ -36,6 +36,23 @@ class CommentRulesTest {
     }
 
     @Test
+    void aClientWithTheAccessOfAWriterChangesOnlyItsOwnComments() throws Exception {
+        try (EmbeddedService service = builder().inMemory().rule(ANYTHING).start()) {
+            ThalwegClient ada = service.client(DocumentAccess.writer(service.tenant(), "ada"));
+            ThalwegClient bob = service.client(DocumentAccess.writer(service.tenant(), "bob"));
+            assertThat(isAccepted(get(ada.open("plan", REMARKS)),
+                    comments -> comments.add(Target.DOCUMENT, "", new Author("ada", "ada"), "Too dear"))).isTrue();
+
+            assertThat(isAccepted(get(ada.open("plan", REMARKS)), rewrite("Far too dear"))).isTrue();
+            assertThat(isAccepted(get(bob.open("plan", REMARKS)), rewrite("I agree"))).isFalse();
+
+            String stored = get(ada.read("plan", REMARKS,
+                    comments -> comments.threads().getFirst().comments().getFirst().body()));
+            assertThat(stored).isEqualTo("Far too dear");
+        }
+    }
+
+    @Test
     void internalDocumentsNeedNoRuleAtAll() throws Exception {
         try (EmbeddedService service = builder().inMemory().start()) {
             get(service.client("backend").open("plan")).close();
@@ -67,10 +84,15 @@ class CommentRulesTest {
         assertThat(isAccepted(open.apply(user(service, "ada")),
                 comments -> comments.add(Target.DOCUMENT, "", new Author("ada", "ada"), "Too dear"))).isTrue();
         return List.of("bob", "backend").stream().filter(name -> isAccepted(
-                open.apply(name.equals("backend") ? service.client(name) : user(service, name)), comments -> {
-                    var thread = comments.threads().getFirst();
-                    comments.edit(thread.id(), thread.comments().getFirst().id(), "Fine, says " + name);
-                })).toList();
+                open.apply(name.equals("backend") ? service.client(name) : user(service, name)),
+                rewrite("Fine, says " + name))).toList();
+    }
+
+    private static Consumer<Comments> rewrite(String body) {
+        return comments -> {
+            var thread = comments.threads().getFirst();
+            comments.edit(thread.id(), thread.comments().getFirst().id(), body);
+        };
     }
 
     private static <T> boolean isAccepted(SharedDocument<T> document, Consumer<T> edit) {
