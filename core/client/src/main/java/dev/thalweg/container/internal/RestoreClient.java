@@ -6,13 +6,9 @@ import dev.thalweg.protocol.Client;
 public final class RestoreClient {
     /** Its type. */
     public static final String TYPE = "restore";
-    /**
-     * The code with which a link rejects a restore that would empty one of its texts, if either belongs to an earlier
-     * release. The field is the name of that part. The restore is repeated without it.
-     */
-    public static final String EMPTIES_TEXT = "restore-empties-text";
     private static final String POINT = ";restores:";
     private static final String SINGLE = ";restore:single:";
+    /* For 0.1.0: its links let no restore without this or SINGLE delete a row or empty a text. */
     private static final String VERSION = ";restore:version";
     /* Longer numbers would overflow. */
     private static final int MAX_DIGITS = 9;
@@ -42,11 +38,6 @@ public final class RestoreClient {
     /** Returns whether a client restores only one field, row or text, which the history lists like any other edit. */
     public static boolean isSingle(Client client) {
         return is(client) && String.valueOf(client.environment()).contains(SINGLE);
-    }
-
-    /** Returns whether a client is that of an earlier release, which does not know what a link may delete or empty. */
-    public static boolean isUnchecked(Client client) {
-        return is(client) && !isSingle(client) && !String.valueOf(client.environment()).contains(VERSION);
     }
 
     /** Returns whether a client makes a restore. */

@@ -128,7 +128,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         return new SimulatedRestore(this, request(arguments, earlier, log, link), log, source.head());
     }
 
-    /* A selection is an element of "parts", so that an earlier release refuses it instead of restoring everything. */
+    /* A selection is the only element of "parts". */
     private Restorer.Request request(JsonObject arguments, ContainerReplica earlier, RestoreLog<X> log,
             LinkedParts link)
             throws ProtocolException {

@@ -111,8 +111,6 @@ public final class Restorer {
     }
 
     private final Request request;
-    /* The linked texts that earlier attempts would have emptied. */
-    private final Set<String> kept;
     private final Container container;
     private final Timers timers;
     private final Turn turn;
@@ -130,10 +128,9 @@ public final class Restorer {
     private boolean attached;
     private boolean done;
 
-    private Restorer(Request request, Set<String> kept, Container container, Timers timers, Consumer<Exception> errors,
+    private Restorer(Request request, Container container, Timers timers, Consumer<Exception> errors,
             Outcome<JsonObject> outcome) {
         this.request = request;
-        this.kept = kept;
         this.container = container;
         this.timers = timers;
         this.errors = errors;
@@ -153,22 +150,17 @@ public final class Restorer {
      */
     public static void run(ContainerServices services, Request request, double limitMillis,
             Consumer<Exception> errors, Outcome<JsonObject> outcome) {
-        attempt(services, request, new LinkedHashSet<>(), limitMillis, errors, outcome);
+        Timers timers = services.timers();
+        double end = timers.now() + limitMillis;
+        ContainerServices announced = services.withClient(request.announce(services.client()));
+        Container.load(announced, request.documentId(), ContainerSchema.builder().build(), Outcome.then(outcome,
+                container -> new Restorer(request, container, timers, errors, outcome).start(end - timers.now(),
+                        () -> run(services, request, end - timers.now(), errors, outcome))));
     }
 
     /** Returns whether a present state needs {@link Log#require}. */
     public static boolean needsLog(Container present) {
         return present.initialObjects().values().stream().anyMatch(part -> part instanceof SharedTree);
-    }
-
-    private static void attempt(ContainerServices services, Request request, Set<String> kept, double limitMillis,
-            Consumer<Exception> errors, Outcome<JsonObject> outcome) {
-        Timers timers = services.timers();
-        double end = timers.now() + limitMillis;
-        ContainerServices announced = services.withClient(request.announce(services.client()));
-        Container.load(announced, request.documentId(), ContainerSchema.builder().build(), Outcome.then(outcome,
-                container -> new Restorer(request, kept, container, timers, errors, outcome).start(end - timers.now(),
-                        () -> attempt(services, request, kept, end - timers.now(), errors, outcome))));
     }
 
     private void start(double limitMillis, Runnable again) {
@@ -207,12 +199,7 @@ public final class Restorer {
     }
 
     private void rejected(RejectedEdit edit, Runnable again) {
-        String part = edit.field();
-        if (!done && RestoreClient.EMPTIES_TEXT.equals(edit.code()) && part != null
-                && container.initialObjects().containsKey(part) && kept.add(part)) {
-            // The owner of the document has an earlier release, which empties no linked text.
-            repeat(again);
-        } else if (!done && String.valueOf(edit.code()).startsWith("late-") && part == null) {
+        if (!done && String.valueOf(edit.code()).startsWith("late-") && edit.field() == null) {
             // Another user has just edited what it removes.
             repeat(again);
         } else {
@@ -308,7 +295,7 @@ public final class Restorer {
             }
             Set<Reason> all = new LinkedHashSet<>(omitted == null ? List.of() : omitted);
             all.addAll(container.runTransaction(
-                    () -> Structures.restore(request, container, lineage, kept, cancellations)));
+                    () -> Structures.restore(request, container, lineage, cancellations)));
             omitted = List.copyOf(all);
         } catch (EditTooLarge e) {
             fail(RestoreRefused.of(e));

@@ -76,14 +76,13 @@ final class Structures {
     /**
      * Makes the edits. Must be called in a transaction.
      *
-     * @param kept          the names of linked texts that stay as they are nevertheless
      * @param cancellations receives the tests of {@link Place#repeatIf}
      * @return what was left out
      */
-    static List<Reason> restore(Restorer.Request request, Container present, Lineage lineage, Set<String> kept,
+    static List<Reason> restore(Restorer.Request request, Container present, Lineage lineage,
             List<BooleanSupplier> cancellations) {
         Structures structures = new Structures(request.earlier(), present, lineage, null);
-        structures.restore(request, kept);
+        structures.restore(request);
         cancellations.addAll(structures.cancellations);
         return List.copyOf(structures.omitted);
     }
@@ -91,7 +90,7 @@ final class Structures {
     /** Makes the same edits in a draft, and returns what was left out. */
     static List<Reason> simulate(Restorer.Request request, SimulatedEdit draft, Lineage lineage) {
         Structures structures = new Structures(request.earlier(), draft.container(), lineage, draft);
-        structures.restore(request, Set.of());
+        structures.restore(request);
         return List.copyOf(structures.omitted);
     }
 
@@ -102,7 +101,7 @@ final class Structures {
      */
     static List<Reason> compare(ContainerReplica wanted, SimulatedEdit draft) {
         Structures structures = new Structures(wanted, draft.container(), Lineage.COMPARISON, draft);
-        structures.restore(List.copyOf(names(wanted, draft.container())), Set.of(), LinkedParts.NONE);
+        structures.restore(List.copyOf(names(wanted, draft.container())), LinkedParts.NONE);
         return List.copyOf(structures.omitted);
     }
 
@@ -121,10 +120,10 @@ final class Structures {
         return objects;
     }
 
-    private void restore(Restorer.Request request, Set<String> kept) {
+    private void restore(Restorer.Request request) {
         Selection only = request.only();
-        if (only == null || kept.contains(only.part())) {
-            restore(request.parts(), kept, request.link());
+        if (only == null) {
+            restore(request.parts(), request.link());
             return;
         }
         restored.add(only.part());
@@ -145,17 +144,13 @@ final class Structures {
         }
     }
 
-    private void restore(@Nullable List<String> chosen, Set<String> kept, LinkedParts link) {
+    private void restore(@Nullable List<String> chosen, LinkedParts link) {
         Map<String, Handle> roots = earlierParts.roots();
         Map<String, SharedObject<?, ?>> now = present.initialObjects();
         restored.addAll(chosen != null ? chosen : roots.keySet());
         if (chosen == null) {
             restored.addAll(now.keySet());
             leaveComments(now);
-        }
-        for (String name : kept) {
-            restored.remove(name);
-            omitted.add(Omissions.text(name, "was empty then and stays as it is"));
         }
         for (String name : restored) {
             if (link.restore(name, null, earlier, present, omitted::add)) {

@@ -1,7 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.protocol.internal.Reason;
@@ -71,9 +70,7 @@ final class EditWriter {
     Decision write(Submission submission, ReplicaBatch batch, boolean isRefresh) {
         long began = System.nanoTime();
         List<Change> all = isRefresh ? List.of() : ChangeRecorder.apply(batch).changes();
-        // An earlier release restores the marks like any other part.
-        if (all.stream().anyMatch(each -> each.part().equals(LinkMarks.PART))
-                && !RestoreClient.isUnchecked(submission.client())) {
+        if (all.stream().anyMatch(each -> each.part().equals(LinkMarks.PART))) {
             return new Rejected(null, Rejected.READ_ONLY,
                     Reason.of("You are not permitted to make this change", "reasonForbidden")).decision("");
         }

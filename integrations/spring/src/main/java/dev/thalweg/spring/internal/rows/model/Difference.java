@@ -55,14 +55,11 @@ public final class Difference {
     public final Map<String, Row> after;
     /** Whether the edit restores an earlier version. */
     final boolean restores;
-    /* Whether an earlier release has made that restore, which has shown no preview, and knows no marks. */
-    private final boolean unchecked;
     private final Map<String, Row> before;
 
     /** @throws Rejected if the options of the link do not permit the edit */
     public Difference(Row oldRoot, Row newRoot, Client author) {
         restores = RestoreClient.is(author);
-        unchecked = RestoreClient.isUnchecked(author);
         before = oldRoot.byId();
         after = newRoot.byId();
         for (Row row : after.values()) {
@@ -78,9 +75,6 @@ public final class Difference {
             if (!after.containsKey(row.id)) {
                 permit(row.table.deletable && !row.table.readOnly, row::listField,
                         "Rows of " + row.table.path + " cannot be deleted here", "linkNoDeleting");
-                permit(!unchecked, row::listField,
-                        "This version cannot be restored, because that would delete rows of " + row.table.path,
-                        "linkNoRestore");
                 removed.add(row);
             }
         }
@@ -95,12 +89,6 @@ public final class Difference {
         for (Table.Column column : row.table.columns) {
             if (!Row.same(old.get(column), row.get(column))) {
                 Cell cell = new Cell(row, column);
-                if (unchecked && column.text != null && row.text(column.text).isEmpty()) {
-                    // A version from before the text was linked lacks what the column had then.
-                    throw new Rejected(column.name, RestoreClient.EMPTIES_TEXT, Reason.of(
-                            "This version cannot be restored, because that would empty " + column.name,
-                            "linkNoRestore"));
-                }
                 permit(column.updatable, cell::field, row.table.pathOf(column) + " cannot be changed here",
                         "linkReadOnly");
                 changed.add(cell);
