@@ -381,9 +381,9 @@ export interface RestoreResult {
     readonly sequenceNumber: number;
     /** Describes each thing that differs and was not restored. */
     readonly omitted: readonly string[];
-    /** The same as keys and arguments, one for each line. An earlier release of the service lacks it. */
+    /** The same as keys and arguments, one for each line. */
     readonly omissions?: readonly { readonly key: string; readonly arguments: readonly string[] }[];
-    /** True if it has made no edit. An earlier release of the service does not tell. */
+    /** True if it has made no edit. */
     readonly unchanged?: boolean;
 }
 
@@ -395,7 +395,7 @@ export interface ErasureResult {
     readonly deletedVersions: readonly NamedVersion[];
     /**
      * The numbers of removed entries that have stayed because merging needs them, such as the removed elements of a two-phase
-     * set, by the key of the part or else by the path of the data structure. Missing with an earlier release of the service.
+     * set, by the key of the part or else by the path of the data structure.
      */
     readonly retainedEntries?: Readonly<Record<string, number>>;
     /** The number of erased attachments of which a bucket keeps versions that the service may not delete. Missing if there are none. */

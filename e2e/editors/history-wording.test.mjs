@@ -46,15 +46,13 @@ test("a refusal shows the reason of a rule, and nothing that is meant for develo
     assert.equal(refused('{"error":"Forbidden"}'), german.reasonFailed);
 });
 
-test("a result names rows by their titles, and understands the lines of an earlier release", (context) => {
+test("a result names rows by their titles", (context) => {
     context.mock.method(console, "warn", () => {});
     const names = new Names({ initialObjects: {} }, messagesFor("en"), "en", { querySelectorAll: () => [] }, 0);
     const row = (key, path, name) => ({ key, arguments: ["form", path, JSON.stringify({ name })] });
     const omissions = [row("historyRowStays", "pets.2", "Cy"), row("historyRowGone", "pets", "Bo"), row("historyNotReturned", "pets.0.visits", "Ari")];
     assert.equal(resultOf({ omitted: ["", "", ""], omissions }, names, false),
         "The version was restored in part. Left unchanged: “Cy” (Pets). Cannot be brought back: “Bo” (Pets), Visits of “Ari”.");
-    const omitted = ["form: the field pets.0.age, which no user can change", "notes: the linked text, which was empty then and stays as it is"];
-    assert.equal(resultOf({ omitted }, names, false), "The version was restored in part. Left unchanged: Age (Pets), Notes.");
 });
 
 const inRow = (id, path, values) => ({ part: "form", path: path.split("."), kind: "set", identifiers: [id], ...values });

@@ -39,13 +39,11 @@ test("a key counts before the sentence, unless the page does not know it", () =>
     assert.deepEqual(["linkOfALaterRelease", "reasonOfALaterRelease", "constructor"].map((key) => shown("New", "de", { key })), ["New", "New", "New"]);
 });
 
-test("the sentences of earlier backends have translations", () => {
+test("sentences without a key, as in a store, have translations", () => {
     assert.deepEqual(["lines.price cannot be changed here", "lines.total cannot be set here", "Rows of lines cannot be deleted here",
         "'1e3' is not a whole number from -9223372036854775808 to 9223372036854775807 without leading zeros",
         "+12000-01-01 is not in the years 1 to 9999", "This text cannot be edited here, because it would lose <figure>",
         "This record cannot be read, because city is empty in the database", "This record does not exist or has been deleted",
-        "This version cannot be restored, because that would delete rows of lines", "This version cannot be restored, because that would empty body",
-        "This version cannot be restored, because a deleted row of lines would lack some of its values",
     ].filter((each) => shown(each, "de") === each), []);
     assert.match(shown("This change cannot be saved, because it would also change or move the template tag {{#if due}}", "de"), /^Diese .+: \{\{#if due\}\}$/);
 });

@@ -1,4 +1,4 @@
-// Finds the key of a reason that has come without one: from an earlier backend, from a store, or with a deferral or a failed request.
+// Finds the key of a reason that has come without one: from a store, or with a deferral or a failed request.
 
 /** A reason, with the labels that it may have. */
 export interface Labelled {
@@ -69,12 +69,9 @@ const SENTENCES: Readonly<Record<string, readonly string[]>> = {
     linkRowExists: ["This row has already been saved"],
     linkRecordMissing: ["This record has been deleted", "This record does not exist or has been deleted"],
     linkUnreadable: ["This record cannot be read from the database", "This record cannot be read, because % is empty in the database"],
-    linkNoRestore: ["This version cannot be restored, because that would delete rows of %", "This version cannot be restored, because that would empty %"],
-    linkNoReturn: ["This version cannot be restored, because a deleted row of % would lack *"],
     linkNoImages: ["This text cannot have attached images"],
     linkMarkup: ["This change cannot be saved, because it would also change formatting *"],
     linkTemplateTag: ["This change cannot be saved, because it would also change or move the template tag *"],
-    historyKept: ["*: the field *, which *", "*: the linked text, which *"],
     historyCommentsStay: ["*: comments, which stay as they are"],
 };
 

@@ -19,7 +19,7 @@ export const isTechnical = ({ reason, code, key }: Problem): boolean => (key ===
 
 /** Returns the fields that make a linked row invalid. The path is empty if the form has no such field. */
 export function violationsOf({ reason, arguments: given }: Problem): { readonly path: string; readonly reason: string }[] {
-    // Earlier backends send only the sentence "name: message; …".
+    // Rules, and work that be4556f3 has stored, have only the sentence "name: message; …".
     const values = given ?? reason.split(/; (?=[\w.]+: )/).flatMap((part) => /^([\w.]+): (.*)/s.exec(part)?.slice(1) ?? ["", part]);
     return values.flatMap((path, i) => (i % 2 === 0 ? { path, reason: values[i + 1] ?? "" } : []));
 }

@@ -1,6 +1,5 @@
 // What thalweg-history says about its requests.
 
-import { identify } from "../../internal/reasons.js";
 import { isTechnical } from "../../internal/rejections.js";
 import type { RestorePreview, RestoreResult, ThalwegError } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
@@ -39,18 +38,14 @@ interface Omitted {
     readonly comments: boolean;
 }
 
-/* Reads a line of an earlier release, which ends with its reason. */
-function parse(line: string): { key: string | undefined; arguments: readonly string[] | undefined } {
-    const found = identify({ reason: line });
-    return { key: found?.key, arguments: found?.arguments.slice(0, -1) };
-}
-
 /* See "Restore of a linked document" in docs/specifications/history.md. Each line begins with the name of its part. */
 function omittedIn({ omitted, omissions }: RestoreResult | RestorePreview, names: Names): Omitted {
     const [kept, lost, inexact] = [new Set<string>(), new Set<string>(), new Set<string>()];
     let comments = false;
     omitted.forEach((reason, i) => {
-        const { key, arguments: [part = reason.split(/: | at \//)[0]!, field, row] = [] } = omissions?.[i] ?? parse(reason);
+        const omission = omissions?.[i];
+        const key = omission?.key;
+        const [part = reason.split(/: | at \//)[0]!, field, row] = omission?.arguments ?? [];
         const name = names.column(part, field?.split(".") ?? []);
         const title = row && names.value(JSON.parse(row), part, []);
         if (key === "historyCommentsStay") {

@@ -111,7 +111,7 @@ public final class BeanValidation {
                 : Optional.of(new Rejected(null, Rejected.INVALID_ROW, reason(violations, edit, locale)));
     }
 
-    /* The arguments are the field and the message of each violation. Earlier pages parse the sentence instead. */
+    /* The arguments are the field and the message of each violation. */
     private Reason reason(List<ConstraintViolation<?>> violations, Difference edit, @Nullable Locale locale) {
         List<String> parts = new ArrayList<>();
         List<String> arguments = new ArrayList<>();
