@@ -118,8 +118,6 @@ test("an editor that is opened later shows an idle caret, and follows a typing o
 
 test("an editor asks once for the cursors that have expired", async (t) => {
     const { edit, pass, selections } = await room(t);
-    // With this editor, Bob tells the others that he can ask.
-    edit("bob").destroy();
     const [ada, eve] = [edit("ada").at("one|"), edit("eve").at("fo|ur")];
     await typeSlowly(ada, pass);
     assert.equal(selections(), 2);

@@ -58,8 +58,6 @@ export interface Renewal {
     /** Asks for the selections with these ids in a text, instead of the earlier ones. */
     request(text: string, ids: readonly string[]): void;
     isRequested(id: string): boolean;
-    /** Returns the milliseconds between renewals for clients that cannot ask, or undefined if there are none. */
-    interval(): number | undefined;
     /** Reports new requests, and clients that have connected. */
     subscribe(listener: () => void): () => void;
 }
@@ -70,7 +68,7 @@ function presenceRenewal(container: EditedContainer): Renewal {
     const own = new Map<string, readonly string[]>();
     const publish = () => container.disposed || requests.set([...own.values()].flat().slice(-MAX_REQUESTS));
     const others = () => (container.disposed ? [] : requests.others());
-    // The empty list tells the others that this client asks when it needs to.
+    // For 0.1.0: without this empty list, its pages repeat their selections while the text is edited.
     publish();
     return {
         request(text, ids) {
@@ -78,11 +76,6 @@ function presenceRenewal(container: EditedContainer): Renewal {
             publish();
         },
         isRequested: (id) => others().some(({ value }) => Array.isArray(value) && value.includes(id)),
-        interval() {
-            const attendees = container.disposed ? 0 : presence.attendees().filter(({ connected }) => connected).length;
-            // All users together renew about one selection a second, so that the traffic is linear in their number.
-            return attendees > others().length ? attendees * CHECK_DELAY_MILLIS : undefined;
-        },
         subscribe(listener) {
             const ends = [
                 presence.on("valueChanged", ({ workspace, name }) => workspace === NAMESPACE && name === REQUESTS && listener()),
@@ -172,8 +165,6 @@ interface Sent {
     readonly id: string;
     /** Where it is now. It is undefined if a character that it was attached to is gone. */
     selection: TextSelection | undefined;
-    /** Whether the text has changed since. */
-    old: boolean;
 }
 
 /** Returns where other clients have a selection after edits, unless these delete a character that it is attached to. */
@@ -273,27 +264,16 @@ export class Cursors {
             return;
         }
         sent.selection &&= follow(sent.selection, edits);
-        sent.old = true;
         if (!sent.selection) {
             // Where the character was may differ between clients, for example in one that restores it by undo.
             this.#after("move", SEND_DELAY_MILLIS, () => this.#send());
         }
-        this.#after("check", CHECK_DELAY_MILLIS, () => {
-            this.#send();
-            const interval = this.channel.renewal?.interval();
-            if (interval !== undefined) {
-                this.#after("renew", interval - CHECK_DELAY_MILLIS, () => this.#send(this.#sent?.old));
-            }
-        });
+        this.#after("check", CHECK_DELAY_MILLIS, () => this.#send());
     }
 
     #answer(): void {
-        const { renewal } = this.channel;
-        if (this.#sent && renewal?.isRequested(this.#sent.id)) {
+        if (this.#sent && this.channel.renewal?.isRequested(this.#sent.id)) {
             this.#send(true);
-        } else if (renewal?.interval() !== undefined) {
-            // A newcomer that cannot ask needs time to open its editor.
-            this.#after("greet", CHECK_DELAY_MILLIS, () => this.#send(renewal.interval() !== undefined && this.#sent?.old));
         }
     }
 
@@ -313,7 +293,7 @@ export class Cursors {
         // A caret is attached to the next character, so it stays behind what its user types.
         const cursor = (position: number, other: number) => cursorAt(this.text, position, position > other ? "before" : "after");
         const { name, color } = this.user;
-        this.#sent = { id: randomId().slice(-ID_LENGTH), selection: { anchor, head }, old: false };
+        this.#sent = { id: randomId().slice(-ID_LENGTH), selection: { anchor, head } };
         this.channel.sender = this;
         this.channel.send({
             text: this.key,
