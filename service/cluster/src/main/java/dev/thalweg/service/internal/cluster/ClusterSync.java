@@ -188,10 +188,6 @@ final class ClusterSync implements SyncHost {
                 }
             }
             case SyncMessage.Failed failed -> {
-                if (calls.get(failed.call()) instanceof SyncCall.Subscription subscription
-                        && subscription.fallBack(cluster.link(node), failed.failure())) {
-                    return;
-                }
                 SyncCall call = calls.remove(failed.call());
                 if (call != null) {
                     call.failed(failed.failure());

@@ -114,8 +114,6 @@ abstract sealed class SyncCall {
         private final LongConsumer ended;
         private @Nullable SyncSubscription target;
         private boolean left;
-        /* Whether another node was asked for binary messages and has not responded yet. */
-        private boolean asking;
 
         /** @param ended receives the number when the client has left */
         Subscription(DocumentKey document, long number, SocketJoin join, HubConnection.Client client,
@@ -134,28 +132,15 @@ abstract sealed class SyncCall {
         }
 
         @Override
-        void start(NodeLink link) {
-            start(link, join.binary() || join.relay() != null);
-        }
-
-        /** Subscribes again without binary messages if the owner has rejected them. Returns whether it has. */
-        synchronized boolean fallBack(NodeLink link, Failure failure) {
-            boolean rejected = asking && failure.code() == 400;
-            if (rejected) {
-                start(link, false);
-            }
-            return rejected;
-        }
-
-        private synchronized void start(NodeLink link, boolean binary) {
+        synchronized void start(NodeLink link) {
             if (left) {
                 return;
             }
-            asking = binary;
+            boolean whole = join.binary() || join.relay() != null;
             DocumentKind kind = join.kind();
             JsonObject pull = join.pull();
             link.send(new SyncMessage.Joined(number, document, join.peer(),
-                    binary ? (pull == null ? join.toJson() : join.toJson().with("pull", pull)).toJson()
+                    whole ? (pull == null ? join.toJson() : join.toJson().with("pull", pull)).toJson()
                             : kind == null ? null : kind.label()));
             target = new SyncSubscription() {
                 @Override
@@ -181,9 +166,6 @@ abstract sealed class SyncCall {
         }
 
         void told(String text) {
-            synchronized (this) {
-                asking = false;
-            }
             client.told(text);
         }
 

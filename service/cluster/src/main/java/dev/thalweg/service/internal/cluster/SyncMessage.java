@@ -32,9 +32,8 @@ sealed interface SyncMessage extends NodeMessage {
     /**
      * To the owner: a client subscribes.
      *
-     * @param kind the label of the expected kind. For a client that asks for binary messages, its {@code SocketJoin} as a
-     *             JSON object, which an owner of an earlier release rejects with 400. So that node never receives
-     *             {@link SaidBytes}, nor does any node receive {@link ToldBytes} without having asked
+     * @param kind the label of the expected kind. For a client that asks for binary messages or for the relay, its
+     *             {@code SocketJoin} as a JSON object
      */
     record Joined(long call, DocumentKey document, String peer, @Nullable String kind) implements SyncMessage {}
 
