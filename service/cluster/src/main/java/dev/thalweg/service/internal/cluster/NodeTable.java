@@ -31,8 +31,7 @@ final class NodeTable {
      *
      * @param seen when it last renewed its row
      * @param credentials null if its connections are not encrypted
-     * @param copied whether it was last renewed in another database, or before a restart, failover or restore of this one.
-     *               Always false for a node of an earlier release
+     * @param copied whether it was last renewed in another database, or before a restart, failover or restore of this one
      */
     record Row(String address, Instant seen, @Nullable Credentials credentials, boolean copied) {}
 
@@ -129,10 +128,9 @@ final class NodeTable {
 
     private void add(Connection connection, @Nullable Credentials credentials) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO cluster_node (address, seen,"
-                + " credentials, compression, attachments, instance)"
-                + " VALUES (?, clock_timestamp(), ?, true, true, database_instance())"
+                + " credentials, instance) VALUES (?, clock_timestamp(), ?, database_instance())"
                 + " ON CONFLICT (address) DO UPDATE SET seen = excluded.seen, credentials = excluded.credentials,"
-                + " compression = true, attachments = true, instance = excluded.instance")) {
+                + " instance = excluded.instance")) {
             insert.setString(1, self);
             insert.setString(2, credentials == null ? null : credentials.encoded());
             insert.executeUpdate();

@@ -146,8 +146,7 @@ public final class DocumentLease implements AutoCloseable {
     private void write(boolean holds) throws SQLException {
         synchronized (row) {
             if (closed.getCount() > 0) {
-                update("INSERT INTO single_service (id, name, seen, compression, attachments, waiting)"
-                        + " VALUES (?, ?, clock_timestamp(), true, true, ?)"
+                update("INSERT INTO single_service (id, name, seen, waiting) VALUES (?, ?, clock_timestamp(), ?)"
                         + " ON CONFLICT (id) DO UPDATE SET seen = excluded.seen, waiting = excluded.waiting", id, name,
                         !holds);
             }
