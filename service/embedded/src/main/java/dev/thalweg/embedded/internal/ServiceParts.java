@@ -21,7 +21,6 @@ import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.server.storage.internal.WriteHealth;
 import dev.thalweg.service.internal.postgres.DocumentLease;
-import dev.thalweg.service.internal.postgres.OtherServices;
 import dev.thalweg.service.internal.postgres.PostgresAttachments;
 import dev.thalweg.service.internal.retention.CollectionScan;
 import dev.thalweg.service.internal.retention.Deleted;
@@ -87,9 +86,7 @@ public final class ServiceParts {
             return queued;
         });
         parts.tables = storage.shared() ? storage.tables() : null;
-        if (storage.shared() && clustered) {
-            shutdown.add(Part.OTHER_SERVICES, OtherServices.watch(storage.tables()));
-        } else if (storage.shared()) {
+        if (storage.shared() && !clustered) {
             try {
                 parts.lease = DocumentLease.request(storage.tables());
             } catch (SQLException e) {

@@ -8,7 +8,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 
@@ -23,16 +22,14 @@ class OtherServicesTest {
     }
 
     @Test
-    @SuppressWarnings("try") // the services only have to run
     void runningServicesAreReportedAndKilledOnesAreNot() throws Exception {
-        List<String> ofNode = new CopyOnWriteArrayList<>();
         try (PostgresDatabase database = PostgresDatabase.open(TestDatabase.create())) {
             DataSource rows = database.pool();
             execute(rows, "INSERT INTO single_service VALUES ('a', 'killed', now() - interval '3 seconds')");
-            try (DocumentLease first = DocumentLease.request(rows);
-                    OtherServices node = OtherServices.watch(rows, ofNode::add)) {
-                await().atMost(LIMIT).until(() -> !ofNode.isEmpty());
-                assertThat(ofNode).singleElement().asString().startsWith(PROCESS);
+            try (DocumentLease first = DocumentLease.request(rows)) {
+                List<String> running = await().atMost(LIMIT).until(() -> OtherServices.running(rows),
+                        found -> !found.isEmpty());
+                assertThat(running).singleElement().asString().startsWith(PROCESS);
                 await().atMost(LIMIT).until(() -> {
                     execute(rows, "INSERT INTO cluster_node (address, seen) VALUES ('10.0.0.1:7072', now())"
                             + " ON CONFLICT (address) DO UPDATE SET seen = now()");
@@ -40,7 +37,7 @@ class OtherServicesTest {
                 });
                 assertThat(first.problem()).contains("node 10.0.0.1:7072 of a cluster");
                 execute(rows, "DELETE FROM cluster_node");
-                await().atMost(LIMIT).until(() -> OtherServices.running(rows).equals(ofNode));
+                await().atMost(LIMIT).until(() -> OtherServices.running(rows).equals(running));
             }
             assertThat(OtherServices.running(rows)).isEmpty();
         }
