@@ -97,11 +97,9 @@ sealed interface Message {
      *
      * @param names   the keys to which the sender consents
      * @param replica the current replica id of the sender
-     * @param time    that of the sender's clock, or null from an earlier release
+     * @param time    that of the sender's clock
      */
-    record Consent(String requester, int number, List<String> names, String replica, @Nullable JsonValue time)
-            implements
-                Message {}
+    record Consent(String requester, int number, List<String> names, String replica, double time) implements Message {}
 
     /** Contains the sender's latest pruning round. */
     record Pruned(PruningRound currentRound) implements Message {}
@@ -136,7 +134,7 @@ sealed interface Message {
                     .put("members", propose.members).put("cuts", propose.cuts).put("shares", propose.shares);
             case Consent consent -> question(json.put("t", "consent"), consent.requester, consent.number)
                     .put("names", JsonArray.ofStrings(consent.names)).put("replica", consent.replica)
-                    .putIfPresent("time", consent.time);
+                    .put("time", new JsonNumber(consent.time));
             case Pruned pruned -> json.put("t", "pruned").put("horizon", pruned.currentRound.toJson());
         }
         return PackedJson.encode(json.build());
@@ -174,7 +172,7 @@ sealed interface Message {
             case "propose" -> new Propose(json.string("asker"), number(json), json.array("members"),
                     json.object("cuts"), json.object("shares"));
             case "consent" -> new Consent(json.string("asker"), number(json), json.array("names").strings(),
-                    json.string("replica"), json.get("time"));
+                    json.string("replica"), json.number("time"));
             case "pruned" -> new Pruned(PruningRound.read(json.object("horizon")));
             default -> throw new ProtocolException("unknown message type: " + type);
         };

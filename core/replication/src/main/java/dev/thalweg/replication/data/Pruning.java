@@ -3,7 +3,6 @@ package dev.thalweg.replication.data;
 import dev.thalweg.crdt.Lattice;
 import dev.thalweg.crdt.Prunable;
 import dev.thalweg.json.JsonArray;
-import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -209,8 +208,7 @@ final class Pruning {
                 }
             }
         }
-        return new Message.Consent(proposal.requester(), proposal.number(), names, owner.replica(),
-                JsonValue.of(owner.now()));
+        return new Message.Consent(proposal.requester(), proposal.number(), names, owner.replica(), owner.now());
     }
 
     /** Processes the response to this node's proposal. */
@@ -220,9 +218,7 @@ final class Pruning {
         if (proposal == null || proposal.number != consent.number() || !proposal.missing.remove(node)) {
             return;
         }
-        if (consent.time() instanceof JsonNumber time) {
-            proposal.times.put(node, time);
-        }
+        proposal.times.put(node, JsonValue.of(consent.time()));
         proposal.cuts.keySet().retainAll(new HashSet<>(consent.names()));
         decide(proposal);
     }

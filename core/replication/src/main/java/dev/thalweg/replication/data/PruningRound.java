@@ -43,7 +43,7 @@ final class PruningRound {
     /** The members that agreed to this round. */
     final Set<String> members;
     final Map<String, Cut> cuts;
-    /* When each member has agreed, by its own clock. Earlier releases leave these out, so the id does not cover them. */
+    /* When each member has agreed, by its own clock. Stored rounds can lack these, and the id does not cover them. */
     private final JsonObject times;
 
     /**
