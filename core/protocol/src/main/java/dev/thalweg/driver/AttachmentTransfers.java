@@ -41,7 +41,7 @@ final class AttachmentTransfers {
     }
 
     /** Returns an outcome that runs an alternative if the service has not understood a request. */
-    static <T> Outcome<T> unlessUnsupported(Outcome<T> outcome, Runnable alternative) {
+    private static <T> Outcome<T> unlessUnsupported(Outcome<T> outcome, Runnable alternative) {
         return new Outcome<>() {
             @Override
             public void succeeded(T value) {
@@ -98,7 +98,6 @@ final class AttachmentTransfers {
                     "the attachment has " + bytes.length + " bytes, more than the limit of " + limit + " bytes"));
         } else {
             String url = endpoint.repository("/git/blobs");
-            // During an upgrade, the request can reach an earlier release than the one that has announced the limit.
             rest.transfer(url, bytes, Outcome.then(outcome, received -> RestClient.answered("POST", url,
                     received.response(), GitApi::id, unlessUnsupported(outcome, asJson))));
         }

@@ -56,13 +56,11 @@ public final class SocketIoServiceFactory implements ServiceFactory {
         JsonObject json = summary.toJson();
         Tokens source = tokens(summary.source());
         RestClient rest = new RestClient(platform.http(), endpoint.tenant(), source);
-        Runnable unsupported = () -> outcome.failed(CopiedSummary.UNSUPPORTED);
         new AttachmentTransfers(endpoint, rest, summary.source()).askLimit(Outcome.then(outcome, limit -> {
             if (limit < 0) {
-                unsupported.run();
+                outcome.failed(CopiedSummary.UNSUPPORTED);
             } else {
-                // During an upgrade, this request can reach an earlier release.
-                post(documentId, json, source.last(), AttachmentTransfers.unlessUnsupported(outcome, unsupported));
+                post(documentId, json, source.last(), outcome);
             }
         }));
     }
