@@ -16,7 +16,7 @@ export interface RowLink {
     readonly html: readonly string[];
     /** All linked parts with their formats, for tokens. */
     readonly parts: string;
-    /** The lists whose rows have more than the form shows. Earlier backends lack it. */
+    /** The lists whose rows have more than the form shows. */
     readonly irreversible?: readonly string[];
     readonly comments: boolean;
     /** Whether it needs `thalweg/full`. */

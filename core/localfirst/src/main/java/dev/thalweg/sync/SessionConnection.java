@@ -26,7 +26,6 @@ final class SessionConnection {
     private static final String ANSWERS_PINGS = "&pings=1";
     /* The close code for a document of another kind than expected: 1003 of RFC 6455. */
     private static final int OTHER_KIND = 1003;
-    /* The close code with which older servers reject tokens: 1008 of RFC 6455. */
     /* The close code for a message that is too large for the service or a proxy. */
     private static final int TOO_LARGE = 1009;
     private static final double SETTLED = 1_000;

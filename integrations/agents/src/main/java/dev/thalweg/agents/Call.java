@@ -97,7 +97,7 @@ record Call(Layout layout, ThalwegClient client, String id, Author agent, List<S
             try {
                 return await(draft.mergeIfUnchanged());
             } catch (ServiceException e) {
-                // A service of an earlier release answers with 501.
+                // A service that is not Thalweg's answers with 501.
                 if (e.failure().code() != 409 && e.failure().code() != 501) {
                     throw e;
                 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 /*
  * It takes the path of the client's messages, so it also arrives first at another node. Clients cannot send it, because
- * DocumentMessage.read refuses its type. Nodes of earlier releases drop its number 0 as a duplicate.
+ * DocumentMessage.read refuses its type.
  */
 public final class PhoenixStart {
     private PhoenixStart() {}

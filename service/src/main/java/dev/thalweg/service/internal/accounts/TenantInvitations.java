@@ -20,7 +20,7 @@ final class TenantInvitations {
     private static final String MAY_ISSUE = SqlAccountStore.UNLOCKED + " AND (u.administrator = 1 OR EXISTS (SELECT 1"
             + " FROM account_member m WHERE m.tenant_id = i.tenant_id AND m.user_id = u.id"
             + " AND (m.role = 'owner' OR m.role = 'admin' AND i.role IN ('viewer', 'member'))))";
-    /* A node of an earlier release takes rights away without deleting invitations. */
+    /* The issuer can lose the right while she invites, and be4556f3 took rights away without deleting any. */
     private static final String VALID = "i.expires > ? AND (s.user_id IS NULL"
             + " OR EXISTS (SELECT 1 FROM account_user u WHERE u.id = s.user_id AND " + MAY_ISSUE + "))";
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * version vector of every later event. So the node keeps its id if all others confirm that they have no later event of it.
  *
  * The question is the member `start` of a status. The answer repeats it as `started`, because messengers also deliver what
- * was meant for an earlier process, and has the events in `received`. Earlier releases ignore the question.
+ * was meant for an earlier process, and has the events in `received`.
  */
 public final class RestartCheck {
     private final String newId;
