@@ -12,6 +12,7 @@ import { problemOf } from "./node_modules/thalweg/forms/model/problems.js";
 import { colorOf, ownColorOf, setUsers } from "./node_modules/thalweg/internal/colors.js";
 import { formProblem } from "./node_modules/thalweg/internal/wording.js";
 import { CLEARED } from "./node_modules/thalweg/stores/work.js";
+import limits from "../../tools/size-limits.json" with { type: "json" };
 
 const bundle = (contents, loader = "js") =>
     buildSync({ stdin: { contents, loader, resolveDir: "." }, bundle: true, minify: true, write: false, metafile: true, preserveSymlinks: true });
@@ -23,7 +24,8 @@ const [script] = bundle('import "thalweg/elements"').outputFiles;
 test("the sizes stay within their limits", (t) => {
     const [stylesheet] = bundle('@import "thalweg/elements.css";', "css").outputFiles;
     const [forms] = bundle('import * as forms from "thalweg/forms"; globalThis.forms = forms').outputFiles;
-    for (const [name, file, limit] of [["script", script, 78_900], ["stylesheet", stylesheet, 7450], ["script of forms", forms, 56_160]]) {
+    for (const [name, file] of [["script of elements", script], ["stylesheet of elements", stylesheet], ["script of forms", forms]]) {
+        const limit = limits.gzip[name];
         const { length } = gzipSync(file.contents, { level: 9 });
         t.diagnostic(`${name}: ${length} bytes with gzip`);
         assert.ok(length <= limit, `the ${name} has ${length} bytes, the limit is ${limit}`);

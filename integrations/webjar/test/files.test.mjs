@@ -7,6 +7,7 @@ import { join, resolve } from "node:path";
 import { test } from "node:test";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { buildSync } from "esbuild";
+import limits from "../../../tools/size-limits.json" with { type: "json" };
 
 const PACKAGE = resolve(import.meta.dirname, "../../../browser/target/module");
 const WEBJAR = resolve(import.meta.dirname, "../target/classes/META-INF/resources/webjars/thalweg");
@@ -55,20 +56,21 @@ test("the files that the manual names exist, and all code is also compressed", (
     }
 });
 
-/** Returns the number of files that modules need with their static imports, and their kilobytes with Brotli. */
+/** Returns the number of files that modules need with their static imports, and their bytes with Brotli. */
 function costOf(...entries) {
     const { inputs } = buildSync({ entryPoints: entries, absWorkingDir: MODULES, outdir: "unused", bundle: true, format: "esm",
         external: ["../thalweg-*"], metafile: true, write: false, logLevel: "error" }).metafile;
     const files = Object.keys(inputs);
-    return { files: files.length, kB: files.reduce((total, file) => total + readFileSync(join(MODULES, `${file}.br`)).length / 1000, 0) };
+    return { files: files.length, bytes: files.reduce((total, file) => total + readFileSync(join(MODULES, `${file}.br`)).length, 0) };
 }
 
 test("a page with the tag, and one with only the inbox, load little beside the client", () => {
-    for (const [entries, files, kB] of [
-        [["document/element.js", "editor/index.js"], 5, 225], [["document/element.js", "forms/index.js"], 6, 79.5], [["inbox/index.js"], 2, 20],
+    for (const [name, entries, files] of [
+        ["tag with an editor", ["document/element.js", "editor/index.js"], 5], ["tag with a form", ["document/element.js", "forms/index.js"], 6],
+        ["inbox", ["inbox/index.js"], 2],
     ]) {
         const cost = costOf(...entries);
-        assert.ok(cost.files <= files && cost.kB <= kB, `${entries}: ${JSON.stringify(cost)}`);
+        assert.ok(cost.files <= files && cost.bytes <= limits.brotli[name], `${name}: ${JSON.stringify(cost)}, the limit is ${limits.brotli[name]}`);
     }
 });
 

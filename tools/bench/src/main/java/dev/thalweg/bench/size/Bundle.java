@@ -2,6 +2,9 @@ package dev.thalweg.bench.size;
 
 import com.aayushatharva.brotli4j.Brotli4jLoader;
 import com.aayushatharva.brotli4j.encoder.Encoder;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,21 +26,36 @@ record Bundle(String name, String target, List<String> files, int limit) {
     private static final String RUNTIME = "web/target/site/app/thalweg.wasm-runtime.js";
     private static final String PROGRAMS = "tools/programs/target/size/";
 
-    /** All measured programs. */
-    static final List<Bundle> ALL = List.of(
-            new Bundle("demo page", "JavaScript", List.of("web/target/site/app/thalweg.js"), 223_500),
-            new Bundle("demo page", "WebAssembly GC", List.of("web/target/site/app/thalweg.wasm", RUNTIME), 0),
-            new Bundle("ES module thalweg", "JavaScript", List.of("web/target/module/thalweg.js"), 212_700),
-            new Bundle("ES module thalweg/app", "JavaScript", List.of("web/target/module/thalweg-app.js"), 257_700),
-            new Bundle("ES module thalweg/full", "JavaScript", List.of("web/target/module/thalweg-full.js"), 316_300),
-            new Bundle("ES module thalweg/local", "JavaScript", List.of("web/target/module/local.js"), 123_800),
-            new Bundle("core with five structures", "JavaScript", List.of(PROGRAMS + "five.js"), 94_800),
-            new Bundle("core with five structures", "WebAssembly GC", List.of(PROGRAMS + "five.wasm", RUNTIME), 0),
-            new Bundle("core with SharedMap alone", "JavaScript", List.of(PROGRAMS + "map.js"), 79_600),
-            new Bundle("core with SharedMap alone", "WebAssembly GC", List.of(PROGRAMS + "map.wasm", RUNTIME), 0));
-
     Bundle {
         files = List.copyOf(files);
+    }
+
+    /**
+     * Returns all measured programs.
+     *
+     * @param project its root folder
+     */
+    static List<Bundle> all(Path project) throws IOException, ProtocolException {
+        JsonObject gzip = ((JsonObject) JsonValue.parse(Files.readString(project.resolve("tools/size-limits.json"))))
+                .object("gzip");
+        return List.of(script("demo page", "web/target/site/app/thalweg.js", gzip),
+                wasm("demo page", "web/target/site/app/thalweg.wasm"),
+                script("ES module thalweg", "web/target/module/thalweg.js", gzip),
+                script("ES module thalweg/app", "web/target/module/thalweg-app.js", gzip),
+                script("ES module thalweg/full", "web/target/module/thalweg-full.js", gzip),
+                script("ES module thalweg/local", "web/target/module/local.js", gzip),
+                script("core with five structures", PROGRAMS + "five.js", gzip),
+                wasm("core with five structures", PROGRAMS + "five.wasm"),
+                script("core with SharedMap alone", PROGRAMS + "map.js", gzip),
+                wasm("core with SharedMap alone", PROGRAMS + "map.wasm"));
+    }
+
+    private static Bundle script(String name, String file, JsonObject limits) throws ProtocolException {
+        return new Bundle(name, "JavaScript", List.of(file), limits.integer(name, 1, Integer.MAX_VALUE));
+    }
+
+    private static Bundle wasm(String name, String file) {
+        return new Bundle(name, "WebAssembly GC", List.of(file, RUNTIME), 0);
     }
 
     /**

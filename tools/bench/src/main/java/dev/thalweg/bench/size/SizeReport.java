@@ -2,6 +2,7 @@ package dev.thalweg.bench.size;
 
 import dev.thalweg.bench.Page;
 import dev.thalweg.bench.size.Bundle.Weight;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
@@ -33,8 +34,8 @@ public final class SizeReport implements Callable<Integer> {
     private boolean fluid;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        List<Bundle> bundles = new ArrayList<>(Bundle.ALL);
+    public Integer call() throws IOException, InterruptedException, ProtocolException {
+        List<Bundle> bundles = new ArrayList<>(Bundle.all(PROJECT));
         if (fluid) {
             bundles.add(bundleFluid());
         }

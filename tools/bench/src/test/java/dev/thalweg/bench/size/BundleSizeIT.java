@@ -3,7 +3,6 @@ package dev.thalweg.bench.size;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.bench.size.Bundle.Weight;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -13,10 +12,10 @@ import org.junit.jupiter.api.Test;
 @Tag("gate")
 final class BundleSizeIT {
     @Test
-    void everyBundleIsWithinItsLimit() throws IOException {
+    void everyBundleIsWithinItsLimit() throws Exception {
         Path project = Path.of(System.getProperty("thalweg.root"));
 
-        List<Bundle> limited = Bundle.ALL.stream().filter(bundle -> bundle.limit() > 0).toList();
+        List<Bundle> limited = Bundle.all(project).stream().filter(bundle -> bundle.limit() > 0).toList();
         List<Weight> weights = SizeReport.weigh(project, limited);
 
         assertThat(SizeReport.complaints(weights)).isEmpty();
@@ -24,6 +23,6 @@ final class BundleSizeIT {
                 .allSatisfy(weight -> assertThat(weight.brotli()).isPositive().isLessThan(weight.gzip()))
                 .allSatisfy(weight -> assertThat(weight.gzip()).isLessThan(weight.raw()));
         assertThat(project.resolve("web/target/size.json")).content()
-                .contains("\"gzipLimit\":" + Bundle.ALL.get(0).limit());
+                .contains("\"gzipLimit\":" + limited.getFirst().limit());
     }
 }
