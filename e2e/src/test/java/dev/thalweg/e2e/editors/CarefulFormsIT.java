@@ -45,7 +45,7 @@ class CarefulFormsIT extends OrderForms {
         awaitStored(Order::payment, Payment.CARD);
 
         type(control(ada, "budget"), "7");
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         ada.reload();
         assertThat(ada.locator("#status")).isVisible();
         ada.evaluate("binding => show(binding)", binding);

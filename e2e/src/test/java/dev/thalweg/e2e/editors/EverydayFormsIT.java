@@ -72,7 +72,7 @@ class EverydayFormsIT extends OrderForms {
     @Test
     void aValueThatArrivesWhileTheUserIsInAnotherWindowStays() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         type(control(ada, "budget"), "12");
         ada.evaluate("dispatchEvent(new Event('blur'))");
         enter(control(open("plain", "Bob", Scopes.ALL), "budget"), "40");

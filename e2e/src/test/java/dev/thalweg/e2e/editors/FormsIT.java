@@ -25,9 +25,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Forms without a framework and in React, Vue and Angular, with a generated schema and a service that has a rule. */
 @Tag("interop")
 class FormsIT extends OrderForms {
-    @ParameterizedTest
-    @ValueSource(strings = {"plain", "react"})
-    void twoUsers(String binding) throws IOException {
+    @Tag("gate")
+    @Test
+    void twoUsersWithoutAFramework() throws IOException {
+        twoUsers("plain");
+    }
+
+    @Test
+    void twoUsersInReact() throws IOException {
+        twoUsers("react");
+    }
+
+    private void twoUsers(String binding) throws IOException {
         Page ada = open(binding, "Ada", Scopes.ALL);
         Page bob = open(binding, "<i>Bob</i>", Scopes.ALL);
         eachKindOfControl(ada, bob);
@@ -254,7 +263,7 @@ class FormsIT extends OrderForms {
     void typedValuesSurviveLocksAndPages() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         List<String> dialogs = new CopyOnWriteArrayList<>();
-        ada.onDialog(dialog -> {
+        browser.onDialog(ada, dialog -> {
             dialogs.add(dialog.type());
             dialog.accept();
         });
@@ -374,7 +383,7 @@ class FormsIT extends OrderForms {
         assertThat(ada.locator("#status")).hasText("connected");
 
         type(title, "Screws");
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         ada.reload();
         assertThat(ada.locator("#returned")).hasText("Screws");
     }

@@ -71,7 +71,7 @@ class LeavingFormsIT extends OrderForms {
     void itAsksWhileWorkWouldBeLost(String before, String budget, String after, boolean asks) throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         List<String> dialogs = new CopyOnWriteArrayList<>();
-        ada.onDialog(dialog -> {
+        browser.onDialog(ada, dialog -> {
             dialogs.add(dialog.type());
             dialog.accept();
         });
@@ -109,7 +109,7 @@ class LeavingFormsIT extends OrderForms {
     @ValueSource(strings = {"this tab", "another tab", "after closing"})
     void aClearedStoreDoesNotGetATypedValueAgain(String where) throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         Page clearing = where.equals("another tab") ? otherTab(ada) : ada;
         ada.evaluate(STEPS, "store");
         enter(control(ada, "budget"), "12x");
@@ -160,7 +160,7 @@ class LeavingFormsIT extends OrderForms {
     @Test
     void theStorageOfATabStaysEmptyAfterALogout() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         enter(control(ada, "budget"), "12x");
 
         ada.evaluate("async () => (await container.close(), sessionStorage.clear())");
@@ -215,7 +215,7 @@ class LeavingFormsIT extends OrderForms {
     @Test
     void aPageThatIsBusyAfterBindingGetsItsTypedValue() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         ada.evaluate(STEPS, "store");
         enter(control(ada, "budget"), "12x");
         ada.reload();

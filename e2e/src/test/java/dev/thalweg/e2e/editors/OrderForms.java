@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.thalweg.dds.Handle;
@@ -216,8 +215,8 @@ abstract class OrderForms {
 
     Page open(String name, String user, List<String> scopes, String locale) throws IOException {
         String token = token(user, scopes);
-        Page page = browser.visit(address(name) + "?url=" + service.address() + "&id=" + id + "&token=" + token,
-                new Browser.NewContextOptions().setLocale(locale).setTimezoneId("Asia/Kolkata"));
+        Page page = browser.reuse(address(name) + "?url=" + service.address() + "&id=" + id + "&token=" + token, locale,
+                "Asia/Kolkata");
         assertThat(page.locator("#status")).hasText("connected");
         return page;
     }

@@ -186,7 +186,7 @@ class OutdatedValuesIT extends OrderForms {
     @Test
     void undoBringsBackADiscardedValueOfAnEarlierPage() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         Locator budget = control(ada, "budget");
         enter(budget, "12x");
         ada.reload();
@@ -293,7 +293,7 @@ class OutdatedValuesIT extends OrderForms {
     @Test
     void anInvalidValueOfAnEarlierPageIsStillInvalid() throws IOException {
         Page ada = open("records", "Ada", Scopes.ALL);
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         enter(control(ada, "email"), "x@");
         ada.reload();
         assertThat(control(ada, "email")).hasValue("x@");

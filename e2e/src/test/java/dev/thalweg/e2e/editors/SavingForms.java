@@ -24,7 +24,7 @@ abstract class SavingForms extends OrderForms {
 
     void show(String html) throws IOException {
         ada = open("saving", "Ada", Scopes.ALL);
-        ada.onDialog(dialog -> {
+        browser.onDialog(ada, dialog -> {
             dialogs.add(dialog.type());
             dialog.accept();
         });

@@ -92,7 +92,7 @@ class StrayKeysIT extends OrderForms {
         arrive("theirs.lines.insertAt(1, { article: 'file', count: 4 })", control(ada, "article").nth(1), "file");
         ada.keyboard().press("Shift+Tab");
         List<String> questions = new CopyOnWriteArrayList<>();
-        ada.onDialog(dialog -> {
+        browser.onDialog(ada, dialog -> {
             questions.add(dialog.message());
             dialog.dismiss();
         });
@@ -224,7 +224,7 @@ class StrayKeysIT extends OrderForms {
         assertThat(notice()).containsText("Diese Zeile wurde entfernt.");
         Axe.findsNothingSerious(ada, "removed row");
         keys("<b>Pliers");
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         ada.reload();
         assertThat(ada.locator("#status")).isVisible();
         ada.evaluate("show('bindForm')");

@@ -46,7 +46,7 @@ class SubmissionsIT extends OrderForms {
         controller.createContext("/orders", this::receive);
         controller.start();
         ada = open("plain", "Ada", Scopes.ALL);
-        ada.onDialog(dialog -> {
+        browser.onDialog(ada, dialog -> {
             dialogs.add(dialog.type());
             dialog.accept();
         });

@@ -129,7 +129,7 @@ class WaitingValuesIT extends OrderForms {
     }
 
     private static void reloadWithDelivery(Page page) {
-        page.onDialog(Dialog::accept);
+        browser.onDialog(page, Dialog::accept);
         page.reload();
         assertThat(page.locator("#status")).hasText("connected");
         page.evaluate(DELIVERY);
@@ -180,7 +180,7 @@ class WaitingValuesIT extends OrderForms {
         type(control(ada, "title"), "Old");
         service.client("backend").lock(id).join();
         assertThat(control(ada, "title")).isDisabled();
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         ada.reload();
         assertThat(control(ada, "title")).hasValue("Old");
         service.client("backend").unlock(id).join();
@@ -214,7 +214,7 @@ class WaitingValuesIT extends OrderForms {
         enter(control(bob, "title"), "Spares");
         ada.waitForFunction("order.title === 'Spares'");
 
-        ada.onDialog(Dialog::accept);
+        browser.onDialog(ada, Dialog::accept);
         ada.reload();
 
         assertThat(ada.locator(".thalweg-returned q")).hasText("Order #7");

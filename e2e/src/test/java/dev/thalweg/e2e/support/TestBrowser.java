@@ -7,14 +7,17 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.ConsoleMessage;
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ReducedMotion;
 import dev.thalweg.testkit.browser.Browsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -54,11 +58,14 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
     /** Browsers request this file whether a page has an icon or not. */
     private static final Pattern NO_ICON = Pattern.compile("404.* at .*/favicon\\.ico");
 
-    /* Pages that can be reused. They show an almost empty page of the shared service. */
-    private static final Deque<Visit> LEFT = new ArrayDeque<>();
+    /* Pages that can be reused, by the name of their options. */
+    private static final Map<String, Deque<Visit>> LEFT = new HashMap<>();
 
     private final List<Visit> visits = new ArrayList<>();
     private final List<Pattern> expected = new ArrayList<>();
+    /* What the pages of the pool have opened in this test. */
+    private final Map<Page, URI> addresses = new HashMap<>();
+    private final List<Runnable> listeners = new ArrayList<>();
 
     /**
      * The shared browser and servers, each started on first use. They are stopped when this JVM exits: JUnit closes its
@@ -130,9 +137,10 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
     /**
      * A page with its console messages.
      *
-     * @param plain whether it was opened with default options and can be reused
+     * @param pool the pages to which it returns after a test, or null if it is closed
      */
-    private record Visit(BrowserContext context, Page page, List<String> console, List<String> errors, boolean plain) {}
+    private record Visit(BrowserContext context, Page page, List<String> console, List<String> errors,
+            Deque<Visit> pool) {}
 
     /** Returns the shared service, which tests must not stop. */
     public ServiceProcess server() {
@@ -148,24 +156,45 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
      * @param documentId empty for a new document
      */
     public DemoPage open(String query, String documentId) {
-        BrowserRetries.pageOpened();
-        Visit visit = LEFT.poll();
-        if (visit == null) {
-            visit = start(newContext(PLAIN), true);
-        } else {
-            visits.add(visit);
-        }
-        return open(visit.page(), server(), query, documentId);
+        return demo(reuse("demo", PLAIN, demoAddress(server(), query, documentId)), "[data-rig]");
     }
 
     /** Opens the demo page of a service. */
     public DemoPage open(ServiceProcess server, String query, String documentId) {
-        return open(blank(PLAIN), server, query, documentId);
+        return demo(visit(demoAddress(server, query, documentId), PLAIN), "[data-rig]");
     }
 
-    private DemoPage open(Page page, ServiceProcess server, String query, String documentId) {
-        page.navigate(server.address("/?latency=0&" + query + (documentId.isEmpty() ? "" : "#doc=" + documentId)));
-        return demo(page, "[data-rig]");
+    private static String demoAddress(ServiceProcess server, String query, String documentId) {
+        return server.address("/?latency=0&" + query + (documentId.isEmpty() ? "" : "#doc=" + documentId));
+    }
+
+    /**
+     * Opens any page, if possible in a cleared page of an earlier test, which takes less than half of the time. The test
+     * must handle dialogs with {@link #onDialog}, and must not add scripts or change the page's size.
+     */
+    public Page reuse(String address, String locale, String timeZone) {
+        return reuse(locale + " " + timeZone, new Browser.NewContextOptions().setLocale(locale).setTimezoneId(timeZone),
+                address);
+    }
+
+    private Page reuse(String name, Browser.NewContextOptions options, String address) {
+        BrowserRetries.pageOpened();
+        Deque<Visit> pool = LEFT.computeIfAbsent(name, _ -> new ArrayDeque<>());
+        Visit visit = pool.poll();
+        if (visit == null) {
+            visit = start(newContext(options), pool);
+        } else {
+            visits.add(visit);
+        }
+        addresses.put(visit.page(), URI.create(address.split("[?#]", 2)[0]));
+        visit.page().navigate(address);
+        return visit.page();
+    }
+
+    /** Handles the dialogs of a page until this test ends. */
+    public void onDialog(Page page, Consumer<Dialog> handler) {
+        page.onDialog(handler);
+        listeners.add(() -> page.offDialog(handler));
     }
 
     /**
@@ -205,7 +234,7 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
 
     /** Opens an empty page. */
     public Page blank(Browser.NewContextOptions options) {
-        return start(newContext(options), false).page();
+        return start(newContext(options), null).page();
     }
 
     private static BrowserContext newContext(Browser.NewContextOptions options) {
@@ -226,15 +255,15 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
 
     /** Opens the address of a page in another tab of the same browser. */
     public Page beside(Page first) {
-        Page page = start(first.context(), false).page();
+        Page page = start(first.context(), null).page();
         page.navigate(first.url());
         return page;
     }
 
-    private Visit start(BrowserContext context, boolean plain) {
+    private Visit start(BrowserContext context, Deque<Visit> pool) {
         BrowserRetries.pageOpened();
         Page page = context.newPage();
-        Visit visit = new Visit(context, page, new ArrayList<>(), new ArrayList<>(), plain);
+        Visit visit = new Visit(context, page, new ArrayList<>(), new ArrayList<>(), pool);
         visits.add(visit);
         page.onConsoleMessage(message -> heard(visit, message));
         page.onPageError(error -> {
@@ -302,36 +331,46 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
             }
         } finally {
             boolean passed = context.getExecutionException().isEmpty() && errors.isEmpty();
+            listeners.forEach(Runnable::run);
             for (Visit visit : visits) {
-                if (passed && visit.plain() && visit.context().pages().equals(List.of(visit.page()))) {
-                    leave(visit);
+                if (passed && visit.pool() != null && visit.context().pages().equals(List.of(visit.page()))) {
+                    leave(visit, addresses.get(visit.page()));
                 } else {
                     visit.context().close();
                 }
             }
             visits.clear();
             expected.clear();
+            addresses.clear();
+            listeners.clear();
             if (!passed) {
-                LEFT.forEach(visit -> visit.context().close());
+                LEFT.values().forEach(pool -> pool.forEach(visit -> visit.context().close()));
                 LEFT.clear();
                 SHARED.discardServer();
             }
         }
     }
 
-    /* Clears a page for the next test. */
-    private static void leave(Visit visit) {
+    /* Clears a page for the next test. A page that is left stores its work, and only its origin can clear its session. */
+    private static void leave(Visit visit, URI address) {
         Page page = visit.page();
-        page.navigate(SHARED.server().address("/health"));
+        String empty = address.resolve("/empty").toString();
+        page.mouse().move(0, 0);
+        page.route(empty, route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html")
+                .setBody("<link rel=icon href=data:,>")));
+        page.navigate(empty);
+        page.evaluate("sessionStorage.clear()");
+        page.unrouteAll();
+        visit.context().unrouteAll();
         JsonObject all = new JsonObject();
-        all.addProperty("origin", SHARED.server().address(""));
+        all.addProperty("origin", address.getScheme() + "://" + address.getAuthority());
         all.addProperty("storageTypes", "all");
         CDPSession session = visit.context().newCDPSession(page);
         session.send("Storage.clearDataForOrigin", all);
         session.detach();
         visit.console().clear();
         visit.errors().clear();
-        LEFT.push(visit);
+        visit.pool().push(visit);
     }
 
     private void heard(Visit visit, ConsoleMessage message) {
