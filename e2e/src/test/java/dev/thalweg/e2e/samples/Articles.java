@@ -32,6 +32,16 @@ record Articles(ChildProcess process, String address) implements AutoCloseable {
             globalThis.sockets = [];
             globalThis.WebSocket = class extends WebSocket { constructor(...all) { super(...all); sockets.push(this); } };""";
 
+    private static Articles shared;
+
+    /** Returns the application without further properties, which all tests of this JVM share. */
+    static Articles shared() throws Exception {
+        if (shared == null) {
+            shared = start();
+        }
+        return shared;
+    }
+
     static Articles start(String... properties) throws Exception {
         return start("org.example.articles.Application", ChildProcess.freePort(), properties);
     }

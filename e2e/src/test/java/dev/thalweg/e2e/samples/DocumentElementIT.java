@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import javax.imageio.ImageIO;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,12 +41,7 @@ class DocumentElementIT {
 
     @BeforeAll
     static void start() throws Exception {
-        articles = Articles.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        articles.close();
+        articles = Articles.shared();
     }
 
     private Page open(String user) {

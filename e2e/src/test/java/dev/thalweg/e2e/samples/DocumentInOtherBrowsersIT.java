@@ -6,7 +6,6 @@ import com.microsoft.playwright.Page;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.e2e.support.WebDriver;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,12 +22,7 @@ class DocumentInOtherBrowsersIT {
 
     @BeforeAll
     static void start() throws Exception {
-        articles = Articles.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        articles.close();
+        articles = Articles.shared();
     }
 
     @ParameterizedTest

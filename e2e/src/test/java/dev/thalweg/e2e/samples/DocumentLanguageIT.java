@@ -21,22 +21,21 @@ class DocumentLanguageIT {
 
     @Test
     void aPageNamesItsLanguageAndTranslatesTheReasons() throws Exception {
-        try (Articles articles = Articles.start()) {
-            Page page = articles.user(browser, "ada");
-            List<String> requests = new CopyOnWriteArrayList<>();
-            page.onRequest(request -> requests.add(request.url()));
-            page.addInitScript(
-                    "document.addEventListener('readystatechange', () => document.documentElement.lang = 'de')");
-            page.navigate(articles.address() + "/turbo/article?id=" + articles.create());
-            Articles.awaitStart(page);
+        Articles articles = Articles.shared();
+        Page page = articles.user(browser, "ada");
+        List<String> requests = new CopyOnWriteArrayList<>();
+        page.onRequest(request -> requests.add(request.url()));
+        page.addInitScript(
+                "document.addEventListener('readystatechange', () => document.documentElement.lang = 'de')");
+        page.navigate(articles.address() + "/turbo/article?id=" + articles.create());
+        Articles.awaitStart(page);
 
-            Articles.rename(page, "Hochwasser".repeat(30));
-            assertThat(page.locator(".thalweg-error").first()).containsText("Dieser Wert ist zu lang.");
-            String request = requests.stream().filter(url -> url.matches(".*/token\\?.*&language=de.*")).findFirst()
-                    .orElseThrow();
-            String claims = page.request().get(request).text().split("\\.", -1)[1];
-            Assertions.assertThat(new String(Base64.getUrlDecoder().decode(claims), StandardCharsets.UTF_8))
-                    .contains("\"locale:de\"");
-        }
+        Articles.rename(page, "Hochwasser".repeat(30));
+        assertThat(page.locator(".thalweg-error").first()).containsText("Dieser Wert ist zu lang.");
+        String request = requests.stream().filter(url -> url.matches(".*/token\\?.*&language=de.*")).findFirst()
+                .orElseThrow();
+        String claims = page.request().get(request).text().split("\\.", -1)[1];
+        Assertions.assertThat(new String(Base64.getUrlDecoder().decode(claims), StandardCharsets.UTF_8))
+                .contains("\"locale:de\"");
     }
 }

@@ -15,9 +15,11 @@ import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
 import dev.thalweg.e2e.support.TestBrowser;
-import org.junit.jupiter.api.AfterAll;
+import java.util.HashSet;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,12 +38,7 @@ class DocumentNavigationIT {
 
     @BeforeAll
     static void start() throws Exception {
-        articles = Articles.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        articles.close();
+        articles = Articles.shared();
     }
 
     private Page open(String user, String library) {
@@ -237,12 +234,18 @@ class DocumentNavigationIT {
         Page page = open("ada", "turbo");
         leave(page);
         awaitSockets(page, 0);
+        Set<Request> running = new HashSet<>();
+        page.onRequest(running::add);
+        page.onResponse(response -> running.remove(response.request()));
+        page.onRequestFailed(running::remove);
         page.context().clearCookies();
         page.goBack();
         assertThat(page.locator("body")).containsText("This document could not be opened");
         assertThat(title(page)).not().isEditable();
         assertThat(page.locator("[contenteditable=true]")).hasCount(0);
 
+        // The answer to a request without a session would replace the cookie of the login.
+        page.waitForCondition(running::isEmpty);
         articles.logIn(page, "ada");
         button(page, "Try again").click();
         awaitStart(page);

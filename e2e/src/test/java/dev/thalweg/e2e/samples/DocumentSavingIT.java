@@ -13,7 +13,6 @@ import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.e2e.support.WebDriver;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,12 +37,7 @@ class DocumentSavingIT {
 
     @BeforeAll
     static void start() throws Exception {
-        articles = Articles.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        articles.close();
+        articles = Articles.shared();
     }
 
     @Test

@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,12 +37,7 @@ class RowViewsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        articles = Articles.start();
-    }
-
-    @AfterAll
-    static void stop() {
-        articles.close();
+        articles = Articles.shared();
     }
 
     /* Returns a page that has created the document, and records its further requests. */
