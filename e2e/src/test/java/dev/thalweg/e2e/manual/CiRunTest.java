@@ -30,7 +30,14 @@ class CiRunTest {
             + " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false"
             + " -Djunit.jupiter.execution.timeout.default=5m";
     private static final String INTEROP = "dev interop -Dthalweg.phase.docs=none -Dgroups=gate"
-            + " -Dthalweg.test.groups=gate -Dthalweg.it.groups=gate" + OPTIONS;
+            + " -Dthalweg.test.groups=gate -Dthalweg.it.groups=gate -Dsurefire.reportNameSuffix=gate"
+            + " -Dthalweg.web.groups=demo,module,integrations,size,game,gate" + OPTIONS;
+    private static final String GIT = """
+            #!/bin/sh
+            case $* in
+              status*) cat changes 2> /dev/null ;;
+              'rev-parse HEAD') cat commit ;;
+            esac""";
 
     @TempDir
     Path clone;
@@ -41,12 +48,14 @@ class CiRunTest {
             write(script, Files.readString(ROOT.resolve(script)));
         }
         for (String command : List.of("dev", "bin/mvn", "tools/scripts/test-demo",
-                "tools/scripts/test-installation", "tools/scripts/test-released")) {
+                "tools/scripts/test-installation", "tools/scripts/test-released", "tools/scripts/released-service")) {
             write(command, STAND_IN);
         }
         for (String program : List.of("bin/apt-get", "bin/kotlinc", "bin/weed")) {
             write(program, "#!/bin/sh\n");
         }
+        write("bin/git", GIT);
+        write("commit", "first");
     }
 
     @Test
@@ -101,15 +110,55 @@ class CiRunTest {
     void theLastPartHasAllClassesOfNoOtherPart() throws Exception {
         write("faults", "");
         assertThat(run("full", 0)).doesNotContain("Left out");
-        assertThat(calls()).contains("test-demo ", "test-installation ", "test-released ");
+        assertThat(calls()).contains("test-demo ", "test-installation ", "test-released target/packages");
         for (String option : List.of("-Dtest=", "-Dit.test=")) {
-            List<List<String>> parts = calls().stream().filter(call -> call.contains(option))
+            List<List<String>> parts = calls().stream()
+                    .filter(call -> call.contains("surefire:test") && !call.contains("released"))
                     .map(call -> List.of(call.split(option)[1].split(" ")[0].split(","))).toList();
             assertThat(parts).hasSize(5);
             assertThat(parts.getLast().getFirst()).isIn("*Test", "*IT");
             assertThat(parts.getLast().stream().skip(1)).containsExactlyElementsOf(parts.stream().limit(4)
                     .flatMap(List::stream).filter(each -> !each.equals("none")).map(each -> "!" + each).toList());
         }
+    }
+
+    @Test
+    void theFullRunHasTheGateUnlessThisCommitHasPassedIt() throws Exception {
+        write("faults", "[[ $0 != */mvn ]] || report core surefire a.MapTest system-out");
+        run("full", 0);
+        assertThat(calls()).contains("dev lint java", "mvn -B -ntp verify" + OPTIONS, INTEROP, "dev lint js");
+
+        write("faults", "");
+        assertThat(run("full", 0)).contains("already passed: first-page verify lint-java gate-tests lint-js", "1 passed");
+        assertThat(calls()).noneMatch(call -> call.startsWith("dev ") || call.contains(" verify "));
+
+        write("changes", " M pom.xml");
+        assertThat(run("full", 0)).doesNotContain("already passed");
+        write("changes", "");
+        run("", 0);
+        write("commit", "second");
+        assertThat(run("full", 0)).doesNotContain("already passed");
+    }
+
+    @Test
+    void repeatedClassesDoNotPassTheGateForTheirCommit() throws Exception {
+        write("faults", "[[ $1 != interop ]] || report e2e failsafe a.PageIT error");
+        run("", 1);
+        write("faults", "");
+        run("--failed", 0);
+        run("full", 0);
+        assertThat(calls()).contains(INTEROP);
+    }
+
+    @Test
+    void thePartsShareOneBuildAndDoNotRunWithoutIt() throws Exception {
+        write("faults", "");
+        run("editors clients", 0);
+        assertThat(calls()).hasSize(3).filteredOn(call -> call.contains("pre-integration-test")).hasSize(1);
+
+        write("faults", "exit 1");
+        assertThat(run("editors clients", 1)).contains("package FAILED", "editors FAILED", "clients FAILED");
+        assertThat(calls()).hasSize(1);
     }
 
     @Test
