@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The script and the pages of the sample "approval", and with them the WebJar. The sample's own tests cover its rule. */
 @Tag("interop")
-@Tag("gate")
 class ApprovalSampleIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final String PASSWORD = "only-for-this-test";

@@ -11,14 +11,12 @@ import com.microsoft.playwright.options.RequestOptions;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
-import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -32,6 +30,7 @@ record Articles(ChildProcess process, String address) implements AutoCloseable {
             globalThis.sockets = [];
             globalThis.WebSocket = class extends WebSocket { constructor(...all) { super(...all); sockets.push(this); } };""";
 
+    private static final String MAIN = "org.example.articles.Application";
     private static Articles shared;
 
     /** Returns the application without further properties, which all tests of this JVM share. */
@@ -43,7 +42,7 @@ record Articles(ChildProcess process, String address) implements AutoCloseable {
     }
 
     static Articles start(String... properties) throws Exception {
-        return start("org.example.articles.Application", ChildProcess.freePort(), properties);
+        return start(MAIN, ChildProcess.freePort(), properties);
     }
 
     /** Starts one of the applications in the jar. */
@@ -55,12 +54,10 @@ record Articles(ChildProcess process, String address) implements AutoCloseable {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
         Path project = Samples.install("e2e/articles");
-        List<String> arguments = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-Dloader.main=" + main, "-cp", jar.toString(),
-                "org.springframework.boot.loader.launch.PropertiesLauncher", "--server.port=" + port,
+        List<String> arguments = new ArrayList<>(List.of(main, "--server.port=" + port,
                 "--spring.web.resources.static-locations=" + project.resolve("node_modules").toUri()));
         arguments.addAll(List.of(properties));
-        ChildProcess process = ProcessCommand.java(arguments).limit(Duration.ofMinutes(20)).start();
+        ChildProcess process = new CachedApplication(jar, List.of(MAIN, "--server.port=0")).command(arguments).start();
         process.awaitLine("Ready");
         return new Articles(process, "http://127.0.0.1:" + port + "/press");
     }

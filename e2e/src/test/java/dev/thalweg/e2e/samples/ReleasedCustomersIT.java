@@ -355,7 +355,15 @@ class ReleasedCustomersIT {
         Samples.install("integrations/js");
         // On a busy machine, the first query can exceed its time limit.
         browser.expect("status of 503 ");
-        return ReleasedSample.start("customers", release, folder, PASSWORD);
+        Path data = folder.resolve("data");
+        ReleasedSample.copy(ReleasedSample.DATA.resolve(release).resolve("customers"), data);
+        Path jar = Path.of(System.getProperty("thalweg.root"), "samples/customers/target/customers.jar");
+        return new CachedApplication(jar, arguments(folder.resolve("training"))).command(arguments(data)).start();
+    }
+
+    private static List<String> arguments(Path data) {
+        return List.of("org.example.customers.CustomersApplication", "--customers.data=" + data, "--customers.password=" + PASSWORD,
+                "--server.port=0");
     }
 
     private Page logIn(String address) {
