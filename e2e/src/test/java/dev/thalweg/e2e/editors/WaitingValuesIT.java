@@ -128,7 +128,7 @@ class WaitingValuesIT extends OrderForms {
         awaitStored(order -> order.delivery().map(Delivery::note), Optional.of("Gate 2"));
     }
 
-    private static void reloadWithDelivery(Page page) {
+    private void reloadWithDelivery(Page page) {
         browser.onDialog(page, Dialog::accept);
         page.reload();
         assertThat(page.locator("#status")).hasText("connected");

@@ -193,8 +193,18 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
 
     /** Handles the dialogs of a page until this test ends. */
     public void onDialog(Page page, Consumer<Dialog> handler) {
-        page.onDialog(handler);
-        listeners.add(() -> page.offDialog(handler));
+        Consumer<Dialog> listener = dialog -> {
+            try {
+                handler.accept(dialog);
+            } catch (PlaywrightException e) {
+                // On a busy machine, Playwright can have let the page go already.
+                if (!dialog.type().equals("beforeunload") || !e.getMessage().contains("already handled")) {
+                    throw e;
+                }
+            }
+        };
+        page.onDialog(listener);
+        listeners.add(() -> page.offDialog(listener));
     }
 
     /**
