@@ -147,7 +147,11 @@ class LogoutsTest {
         }
 
         Device logIn() {
-            post("/login", "username=ada&password=secret&remember-me=on");
+            return logIn("ada");
+        }
+
+        Device logIn(String user) {
+            post("/login", "username=" + user + "&password=secret&remember-me=on");
             assertThat(cookies).containsKey("remember-me");
             return this;
         }
@@ -297,10 +301,11 @@ class LogoutsTest {
 
     @Test
     void aLogoutEventOutsideOfARequestEndsTheTokensOfARememberedUser() throws Exception {
-        Device laptop = new Device(shop).logIn();
+        // A revocation of a whole user can also reach the tokens of the next test.
+        Device laptop = new Device(shop).logIn("cleo");
         String token = laptop.token();
 
-        shop.publishEvent(new LogoutSuccessEvent(new RememberMeAuthenticationToken("key", "ada", List.of())));
+        shop.publishEvent(new LogoutSuccessEvent(new RememberMeAuthenticationToken("key", "cleo", List.of())));
 
         laptop.awaitRevoked(token);
         await().until(() -> laptop.opens(laptop.token()));
