@@ -52,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the names of real contracts. A smaller {@code negotiation.together} gives earlier results, but starts LibreOffice more
  * often. After a failure, the temporary folder has all files and a log of each negotiation.
  */
+@Tag("slow")
 class NegotiationRandomTest extends RedlineFixture {
     private static final int ROUNDS = 4;
     private static final int TOGETHER = Integer.getInteger("negotiation.together", 20);

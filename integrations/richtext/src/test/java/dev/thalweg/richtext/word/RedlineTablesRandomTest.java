@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Sets whole tables, as a backend or an agent does, and decides on their redlines. */
+@Tag("slow")
 class RedlineTablesRandomTest extends RedlineFixture {
     /* Equal cells let a comparison pair them in several ways. */
     private static final List<String> CELLS = List.of("", "To be agreed", "To be paid", "Tent", "90");

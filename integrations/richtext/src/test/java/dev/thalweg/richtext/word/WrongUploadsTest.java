@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A user uploads a wrong file, and then the right one. */
+@Tag("slow")
 class WrongUploadsTest extends RedlineFixture {
     private static final byte[] LEASE = file(line("The tenant pays within thirty days of each invoice.")
             + line("The market gives water and power to every stall.")
