@@ -132,6 +132,44 @@ class ReplicaTest {
     }
 
     @Test
+    void anEditAfterARejectionIsAnsweredIfTheMemoryHasRoomForOnlyOneReplica() throws Exception {
+        String id = start(ResourceLimits.DEFAULT.with(Limit.REPLICA_MEMORY, 8 << 20));
+        Writer ada = writerOfLargeDocument(id);
+        Writer ben = service.writer(id, "ben");
+        ada.refused(set("bad", "1"));
+
+        ben.accepted(edit(MAP, "{\"type\":\"clear\"}"));
+
+        assertThat(service.keys(id)).isEmpty();
+        assertThat(service.loads).hasValue(2);
+    }
+
+    @Test
+    void anEditDoesNotWaitForAnotherSpareIfTheFirstIsOutdated() throws Exception {
+        String id = start(ResourceLimits.DEFAULT.with(Limit.REFUSAL_TIME, 60_000));
+        writerOfLargeDocument(id);
+        service.writer(id, "ben").refused(set("bad", "1"));
+        assertThat(service.keys(id)).hasSize(8);
+        Writer ben = service.writer(id, "ben");
+
+        service.loading.acquire();
+        try {
+            ben.send(set("bad", "1"), "{}");
+            await().until(service.loading::hasQueuedThreads);
+            join(service.server.started().run(key(id), document -> {
+                document.discardReplica();
+                return true;
+            }));
+        } finally {
+            service.loading.release();
+        }
+
+        assertThat(ben.nack()).startsWith("403");
+        // The first replica, one after the rejection, the spare, and the one that has checked this edit.
+        assertThat(service.loads).hasValue(4);
+    }
+
+    @Test
     void aUserWhoIsEditingDoesNotWaitForTheRejectionsOfManyNewOnes() throws Exception {
         List<String> checked = new CopyOnWriteArrayList<>();
         String id = start(ResourceLimits.DEFAULT.with(Limit.REFUSAL_TIME, 60_000), submission -> {

@@ -150,9 +150,12 @@ final class DocumentReplica {
     boolean prepareSpare(List<LoggedMessage> unwritten, Runnable then) {
         try {
             // The previous one may be needed as the first.
-            if (lastBytes < SPARE_FROM || get(unwritten) == null) {
+            ContainerReplica first = lastBytes < SPARE_FROM ? null : get(unwritten);
+            if (first == null) {
                 return false;
             }
+            // One that this round has loaded does not count yet, so a spare would seem to fit, and then evict it.
+            replicas.keep(this, first);
         } catch (StoreException | RuntimeException e) {
             // It is tried again, and reported, when the batch is checked.
             return false;

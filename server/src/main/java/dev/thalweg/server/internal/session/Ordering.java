@@ -397,7 +397,7 @@ final class Ordering {
     /* The next refusal can be another user's first one. */
     private void keepSpare(Round round) {
         if (!round.ended && senders.size() > 1 && admission.expectsRefusals() && !replica.isMissing()) {
-            var _ = replica.prepareSpare(round.batch.messages(), this::wake);
+            var _ = replica.prepareSpare(round.batch.messages(), this::spareLoaded);
         }
     }
 
@@ -405,7 +405,7 @@ final class Ordering {
     private boolean parks(Round round, Member member, List<DocumentMessage> messages, long received, long characters) {
         Sender sender = senders.get(member.clientId());
         if (sender == null || sender.parked == 0 && !(senders.size() > 1 && mayCostReplica(sender)
-                && (!parked.isEmpty() || replica.prepareSpare(round.batch.messages(), this::wake)))) {
+                && (!parked.isEmpty() || replica.prepareSpare(round.batch.messages(), this::spareLoaded)))) {
             return false;
         }
         sender.parked++;
@@ -421,24 +421,29 @@ final class Ordering {
     }
 
     /* Called on any thread. */
-    private void wake() {
+    private void spareLoaded() {
+        wake(true);
+    }
+
+    private void wake(boolean waited) {
         try {
-            loop.execute(() -> add(this::unpark));
+            loop.execute(() -> add(round -> unpark(round, waited)));
         } catch (RejectedExecutionException stopped) {
             // The service does not wait for the load of a spare when it stops.
         }
     }
 
-    private void unpark(Round round) {
+    /* The oldest messages wait for one load at most, because each spare may be evicted or outdated before its use. */
+    private void unpark(Round round, boolean waited) {
         Parked next = parked.peek();
         boolean present = next != null && senders.containsKey(next.sender().member.clientId());
-        if (next == null || present && replica.prepareSpare(round.batch.messages(), this::wake)) {
+        if (next == null || present && !waited && replica.prepareSpare(round.batch.messages(), this::spareLoaded)) {
             return;
         }
         parked.remove();
         next.sender().parked--;
         waiting.addAndGet(-next.characters());
-        wake();
+        wake(false);
         // A client that has left sends its pending edits again.
         if (present) {
             receive(round, next.sender().member, next.messages(), next.received());
