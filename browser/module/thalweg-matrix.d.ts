@@ -6,7 +6,7 @@ export type CellValue = Exclude<JsonValue, null>;
 
 /** Positions refer to the state after the previous event. */
 export interface MatrixEvents {
-    /** One of the two counts is 0. Inserted rows are empty, unless their removal was rolled back. */
+    /** One of the two counts is 0. Inserted rows are empty. If they return with values, `cellChanged` follows for each. */
     rowsChanged: { start: number; removed: number; inserted: number; local: boolean };
     colsChanged: { start: number; removed: number; inserted: number; local: boolean };
     cellChanged: { row: number; col: number; value?: CellValue; local: boolean };

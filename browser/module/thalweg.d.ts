@@ -1395,7 +1395,7 @@ export interface OrMapEvents {
     opened: { key: string; value: JsonValue; local: boolean };
     /** A counter changed. */
     tallied: { key: string; amount: number; newValue: number; local: boolean };
-    /** A register was written. */
+    /** A register was written, or a write was taken back. */
     written: { key: string; value: JsonValue; previousValue?: JsonValue; local: boolean };
     /** The result of {@link SharedOrMap.removing} changed. */
     striking: { key: string; striking: boolean; local: boolean };

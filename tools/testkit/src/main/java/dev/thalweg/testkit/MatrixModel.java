@@ -6,7 +6,6 @@ import dev.thalweg.dds.matrix.MatrixEvent;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
-import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -104,12 +103,16 @@ final class MatrixModel implements StructureModel<SharedMatrix> {
         return new JsonArray(event);
     }
 
-    /* Unknown cells are those of lines that have appeared: a rollback brings them back with their values. */
     @Override
     public EventProjection projection(SharedMatrix channel) {
         List<List<@Nullable JsonValue>> copy = new ArrayList<>();
         int[] columns = {channel.colCount()};
         insertRows(copy, 0, channel.rowCount(), columns[0]);
+        for (int row = 0; row < copy.size(); row++) {
+            for (int column = 0; column < columns[0]; column++) {
+                copy.get(row).set(column, channel.getCell(row, column));
+            }
+        }
         channel.subscribe(event -> {
             switch (event) {
                 case MatrixEvent.RowsChanged rows -> {
@@ -120,7 +123,7 @@ final class MatrixModel implements StructureModel<SharedMatrix> {
                     columns[0] += cols.inserted() - cols.removed();
                     for (List<@Nullable JsonValue> row : copy) {
                         remove(row, cols.start(), cols.removed());
-                        row.addAll(cols.start(), unknown(cols.inserted()));
+                        row.addAll(cols.start(), empty(cols.inserted()));
                     }
                 }
                 case MatrixEvent.CellChanged cell -> copy.get(cell.row()).set(cell.col(), cell.value());
@@ -128,12 +131,7 @@ final class MatrixModel implements StructureModel<SharedMatrix> {
             }
         });
         return () -> {
-            JsonValue projected = state(copy.size(), columns[0], (row, column) -> {
-                if (copy.get(row).get(column) == JsonNull.NULL) {
-                    copy.get(row).set(column, channel.getCell(row, column));
-                }
-                return copy.get(row).get(column);
-            });
+            JsonValue projected = state(copy.size(), columns[0], (row, column) -> copy.get(row).get(column));
             if (!projected.equals(state(channel))) {
                 throw new IllegalStateException(
                         "the events yield " + projected + ", but the matrix is " + state(channel));
@@ -143,14 +141,14 @@ final class MatrixModel implements StructureModel<SharedMatrix> {
 
     private static void insertRows(List<List<@Nullable JsonValue>> rows, int start, int count, int columns) {
         for (int i = 0; i < count; i++) {
-            rows.add(start, unknown(columns));
+            rows.add(start, empty(columns));
         }
     }
 
-    private static List<@Nullable JsonValue> unknown(int count) {
+    private static List<@Nullable JsonValue> empty(int count) {
         List<@Nullable JsonValue> cells = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            cells.add(JsonNull.NULL);
+            cells.add(null);
         }
         return cells;
     }

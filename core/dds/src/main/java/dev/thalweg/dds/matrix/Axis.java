@@ -8,6 +8,7 @@ import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.dds.sequence.internal.SequenceObserver;
 import dev.thalweg.dds.sequence.internal.View;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +126,15 @@ final class Axis implements SequenceObserver {
     public void inserted(int position, Run run) {
         recent = null;
         kernel.changed(this, position, 0, run.length());
+        // Lines that return or move have values, but listeners take inserted ones for empty.
+        for (Line line : MatrixEffects.written(run)) {
+            cells.forEach(line, (other, content) -> {
+                JsonValue value = Cells.shown(content);
+                if (value != null) {
+                    kernel.changed(rows ? line : other, rows ? other : line, value);
+                }
+            });
+        }
     }
 
     @Override

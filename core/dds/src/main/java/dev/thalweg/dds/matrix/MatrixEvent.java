@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface MatrixEvent extends ChannelEvent {
     /**
-     * Rows were removed or inserted at a position. One of the two counts is 0. Inserted rows are empty, unless their
-     * removal was rolled back.
+     * Rows were removed or inserted at a position. One of the two counts is 0. Inserted rows are empty. If they
+     * return with values, a {@link CellChanged} follows for each.
      */
     record RowsChanged(int start, int removed, int inserted, boolean local) implements MatrixEvent {}
 

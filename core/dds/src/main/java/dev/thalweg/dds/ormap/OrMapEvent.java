@@ -27,8 +27,9 @@ public sealed interface OrMapEvent extends ChannelEvent {
     record Tallied(String key, long amount, long newValue, boolean local) implements OrMapEvent {}
 
     /**
-     * The value of a key was set.
+     * The value of a key was set, or a write was taken back.
      *
+     * @param value    a JSON null if the first value was taken back
      * @param previous the previous value, or null if it was never set
      * @param local    whether this client caused the change
      */

@@ -340,7 +340,7 @@ public final class OrMapKernel
         OrMapValue value = after.value;
         if (!before.present) {
             events.add(new OrMapEvent.Opened(key, jsonValue(value), local));
-        } else if (value != null && !same(value, before.value)) {
+        } else if (!same(value, before.value)) {
             events.add(changed(key, before.value, value, local));
         }
         if (before.removing != after.removing) {
@@ -348,19 +348,17 @@ public final class OrMapKernel
         }
     }
 
-    private static boolean same(OrMapValue one, @Nullable OrMapValue other) {
-        return other != null && one.covers(other) && other.covers(one);
+    /* A key has no value again when its first one is taken back. */
+    private static boolean same(@Nullable OrMapValue one, @Nullable OrMapValue other) {
+        return one == null ? other == null : other != null && one.covers(other) && other.covers(one);
     }
 
-    private static OrMapEvent changed(String key, @Nullable OrMapValue before, OrMapValue after, boolean local) {
-        return switch (after) {
-            case OrMapValue.Tally tally -> {
-                double value = tally.counter().total();
-                yield new OrMapEvent.Tallied(key, (long) (value - tally(before).total()), (long) value, local);
-            }
-            case OrMapValue.Register register -> new OrMapEvent.Written(key, register.register().value(),
-                    before == null ? null : before.value(), local);
-        };
+    private OrMapEvent changed(String key, @Nullable OrMapValue before, @Nullable OrMapValue after, boolean local) {
+        if (mode == OrMapMode.REGISTER) {
+            return new OrMapEvent.Written(key, jsonValue(after), before == null ? null : before.value(), local);
+        }
+        double value = tally(after).total();
+        return new OrMapEvent.Tallied(key, (long) (value - tally(before).total()), (long) value, local);
     }
 
     JsonValue jsonValue(@Nullable OrMapValue value) {
