@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * pending edits.
  *
  * <p>Edits that are made in the same turn of the event loop are sent as one batch; {@link #runTransaction(Runnable)}
- * forms a batch explicitly. A container must be used from one thread, the one that runs its timers.
+ * forms a batch explicitly. No listener of these edits can split it: its transactions join the batch, and its other calls
+ * that would end it wait for the end of the turn. A container must be used from one thread, the one that runs its timers.
  */
 public interface Container {
     /** Creates a detached document, which exists only in this container until {@link #attach}. */
@@ -222,7 +223,10 @@ public interface Container {
      */
     void discardPending();
 
-    /** Closes the container permanently. Unacknowledged edits are lost unless it has a store on the device. */
+    /**
+     * Closes the container permanently. Unacknowledged edits are lost unless it has a store on the device. With a store,
+     * a call from a listener of a local edit takes effect at the end of the turn.
+     */
     void dispose();
 
     /** Returns whether the container was closed permanently, by {@link #dispose} or an error. */
@@ -294,7 +298,7 @@ public interface Container {
     /** Returns a number that identifies the current outermost transaction, or 0 outside of transactions. */
     int transaction();
 
-    /** Sends the edits of the current turn immediately. */
+    /** Sends the edits of the current turn immediately, or at its end if a listener of one of them calls this. */
     void flush();
 
     /**

@@ -1,6 +1,7 @@
 package dev.thalweg.undo;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -310,7 +311,7 @@ public final class UndoRedoStackManager {
             evicted = undo.removeFirst();
             evicted.forgotten = true;
         }
-        tell();
+        ContainerRuntime.of(container).submissions.notifyOfEdit(true, this::tell);
         return step;
     }
 

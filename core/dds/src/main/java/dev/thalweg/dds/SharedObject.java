@@ -376,14 +376,22 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
         marks = JsonObject.EMPTY;
         try {
             ThrowableCollector.forEach(events, event -> {
-                try {
-                    onEvent(event);
-                } finally {
-                    listeners.tell(event);
+                if (host != null && event.local()) {
+                    host.notifyOfEdit(() -> deliver(event));
+                } else {
+                    deliver(event);
                 }
             });
         } finally {
             marks = outer;
+        }
+    }
+
+    private void deliver(E event) {
+        try {
+            onEvent(event);
+        } finally {
+            listeners.tell(event);
         }
     }
 

@@ -521,9 +521,14 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
                 released[0] = true;
                 // Bursts and compositions that overlap would hold the messages for as long as the user types.
                 container.submissions.sendTyping();
-                hold.cancel();
+                container.submissions.afterEdit(hold::cancel);
             }
         };
+    }
+
+    @Override
+    public void notifyOfEdit(Runnable listeners) {
+        container.submissions.notifyOfEdit(listeners);
     }
 
     private void notifyObject(Listener<SharedObject<?, ?>> action) {

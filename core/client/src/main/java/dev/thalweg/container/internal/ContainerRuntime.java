@@ -240,12 +240,12 @@ public final class ContainerRuntime implements Container {
         if (draft && !merging) {
             throw new IllegalStateException("a draft connects only when it is merged");
         }
-        connection.connect();
+        submissions.notifyOfEdit(connection::connect);
     }
 
     @Override
     public void disconnect() {
-        submissions.flush();
+        flush();
         connection.disconnect("disconnected on request");
     }
 
@@ -346,8 +346,16 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void dispose() {
-        submissions.burst.end();
-        connection.close(Failure.permanent(0, "disposed"));
+        Runnable close = () -> {
+            submissions.burst.end();
+            connection.close(Failure.permanent(0, "disposed"));
+        };
+        if (isStored()) {
+            // A store would keep the first part of an edit, and the rest would be refused.
+            submissions.afterEdit(close);
+        } else {
+            close.run();
+        }
     }
 
     @Override
@@ -441,7 +449,7 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void flush() {
-        submissions.flush();
+        submissions.afterEdit(submissions::flush);
     }
 
     @Override

@@ -84,7 +84,7 @@ public final class DataStores implements PendingOp.Owner {
         if (object != null) {
             byObject.put(object, channel);
             try {
-                observers.tell(object);
+                container.submissions.notifyOfEdit(() -> observers.tell(object));
             } catch (Throwable e) {
                 container.events.failed(e);
             }

@@ -8,11 +8,13 @@ import java.util.List;
 /**
  * Collects the operations of one turn of the event loop and sends them as a batch: at the end of the turn, at the end
  * of a transaction, or before the next message is processed, because all operations of a batch have the same reference
- * sequence number.
+ * sequence number. A transaction that a listener makes inside the edits of a turn joins their batch.
  */
 public final class Outbox {
     /** How often all collected operations have been taken. */
     int taken;
+    /** Whether a listener runs between the edits of a turn, see {@link Submissions#afterEdit}. */
+    boolean notifying;
     private final Timers timers;
     private final Submissions submissions;
     private List<PendingOp> turn = new ArrayList<>();
@@ -23,6 +25,8 @@ public final class Outbox {
     private int depth;
     private int transactions;
     private boolean inTransaction;
+    /* Whether the turn contains the transaction of a listener. */
+    private boolean joined;
 
     Outbox(Timers timers, Submissions submissions) {
         this.timers = timers;
@@ -68,6 +72,10 @@ public final class Outbox {
 
     void add(PendingOp operation) {
         turn.add(operation);
+        schedule();
+    }
+
+    private void schedule() {
         if (!scheduled && depth == 0) {
             scheduled = true;
             timers.afterTurn(() -> {
@@ -80,13 +88,16 @@ public final class Outbox {
     /** Sends the collected operations, except during a transaction. */
     void flush() {
         if (depth == 0 && !turn.isEmpty()) {
-            submissions.send(take(0), null, false);
+            boolean together = joined && bytes() <= submissions.maxBatchBytes();
+            submissions.send(take(0), null, together);
         }
     }
 
     /** Runs a transaction. If it throws, its operations are rolled back. */
     void batch(Runnable edits) {
-        flush();
+        if (!notifying) {
+            flush();
+        }
         int start = turn.size();
         boolean outermost = !inTransaction;
         if (outermost) {
@@ -104,7 +115,10 @@ public final class Outbox {
             }
             depth--;
             inTransaction = !outermost;
-            if (depth == 0 && !turn.isEmpty()) {
+            if (notifying) {
+                joined = !turn.isEmpty();
+                schedule();
+            } else if (depth == 0 && !turn.isEmpty()) {
                 submissions.send(take(0), null, true);
             }
         }
@@ -128,6 +142,7 @@ public final class Outbox {
             List<PendingOp> all = turn;
             turn = new ArrayList<>();
             taken++;
+            joined = false;
             bytes = 0;
             counted = 0;
             return all;

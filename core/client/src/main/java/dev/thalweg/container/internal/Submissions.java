@@ -136,7 +136,39 @@ public final class Submissions implements BatchOrder {
         if (!dirty) {
             dirty = true;
             late.seen = reference();
-            container.events.tell(new ContainerEvent.Dirty());
+            notifyOfEdit(() -> container.events.tell(new ContainerEvent.Dirty()));
+        }
+    }
+
+    /**
+     * Runs a task that notifies listeners between the edits of a turn. They cannot know whether more edits follow, so
+     * their calls wait in {@link #afterEdit} instead of ending the batch. Nothing ends that of a transaction anyway.
+     */
+    public void notifyOfEdit(Runnable listeners) {
+        notifyOfEdit(false, listeners);
+    }
+
+    /**
+     * Does the same.
+     *
+     * @param making whether an operation is about to be submitted, which may be the first of its turn
+     */
+    public void notifyOfEdit(boolean making, Runnable listeners) {
+        boolean outer = outbox.notifying;
+        outbox.notifying |= (making || outbox.size() > 0) && !outbox.inBatch();
+        try {
+            listeners.run();
+        } finally {
+            outbox.notifying = outer;
+        }
+    }
+
+    /** Runs a task that ends the batch: now, or at the end of the turn if a listener of an edit has asked for it. */
+    public void afterEdit(Runnable task) {
+        if (outbox.notifying && !container.disposed()) {
+            container.services.timers().afterTurn(task);
+        } else {
+            task.run();
         }
     }
 
@@ -159,7 +191,8 @@ public final class Submissions implements BatchOrder {
         outbox.add(operation);
     }
 
-    void flush() {
+    /** Ends the batch, even for a listener. Calls of the application use {@link ContainerRuntime#flush}. */
+    public void flush() {
         outbox.flush();
         burst.end();
     }
@@ -173,7 +206,7 @@ public final class Submissions implements BatchOrder {
     @Override
     public void sendTyping() {
         if (burst.interval > 0) {
-            flush();
+            container.flush();
         }
     }
 

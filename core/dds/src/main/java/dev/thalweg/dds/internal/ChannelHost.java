@@ -74,6 +74,14 @@ public interface ChannelHost {
     void afterMessage(Runnable work);
 
     /**
+     * Runs a task that notifies listeners of a local edit. Their calls cannot end the batch, to which the author of the
+     * edit may still add.
+     */
+    default void notifyOfEdit(Runnable listeners) {
+        listeners.run();
+    }
+
+    /**
      * Marks the channel's summary as changed by the current message although the message is not an operation of the
      * channel. Must be called before listeners are notified of the change.
      */

@@ -1,6 +1,7 @@
 package dev.thalweg.dds.tree;
 
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.internal.PostponingHost;
 import dev.thalweg.dds.tree.internal.Node;
 import dev.thalweg.dds.tree.internal.TreeJournal;
@@ -65,8 +66,14 @@ final class TreeEvents {
     }
 
     void afterEdit(@Nullable TreeCommit commit) {
+        ChannelHost host = ChannelDriver.host(tree);
         try {
-            tell(true, commit);
+            if (host == null) {
+                tell(true, commit);
+            } else {
+                // The listeners of nodes are not those of the channel.
+                host.notifyOfEdit(() -> tell(true, commit));
+            }
         } finally {
             if (scheduled) {
                 watch();

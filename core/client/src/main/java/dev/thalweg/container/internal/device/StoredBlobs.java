@@ -68,7 +68,7 @@ public final class StoredBlobs {
             outcome.succeeded(Handle.blob(localId));
         };
         if (!container.connection.sends()) {
-            keep.run();
+            container.submissions.afterEdit(keep);
             return;
         }
         running++;

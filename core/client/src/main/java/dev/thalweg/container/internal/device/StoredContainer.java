@@ -128,8 +128,10 @@ public final class StoredContainer {
 
     /** Reports when the store has all edits that were made so far, or that it has failed. */
     public void whenStored(Outcome<Boolean> outcome) {
-        container().flush();
-        writer.whenStored(outcome);
+        container().submissions.afterEdit(() -> {
+            container().flush();
+            writer.whenStored(outcome);
+        });
     }
 
     /**
@@ -215,7 +217,7 @@ public final class StoredContainer {
             throw new IllegalStateException(released ? "the document is closed: open it again to discard its edits"
                     : "edits cannot be discarded during a transaction");
         }
-        previous.flush();
+        previous.submissions.flush();
         copy.discardEdits();
         writer.changed(true);
         // The slot stays claimed meanwhile, also if the container is closed.

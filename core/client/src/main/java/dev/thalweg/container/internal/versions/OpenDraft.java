@@ -163,6 +163,12 @@ public final class OpenDraft {
             throw new IllegalStateException("the draft cannot be merged: " + (container.disposed() ? "it is closed"
                     : container.merging ? "it is being merged already" : "a transaction is running"));
         }
-        new DraftMerge(container, service, point, ifUnchanged, outcome).start();
+        container.submissions.afterEdit(() -> {
+            if (container.disposed() || container.merging) {
+                outcome.failed(Failure.permanent(0, "the draft is closed, or is being merged already"));
+            } else {
+                new DraftMerge(container, service, point, ifUnchanged, outcome).start();
+            }
+        });
     }
 }

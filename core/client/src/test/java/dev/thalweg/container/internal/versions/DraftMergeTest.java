@@ -80,6 +80,21 @@ class DraftMergeTest {
     }
 
     @Test
+    void aMergeThatAListenerStartsHasAllEditsOfTheTurn() {
+        open();
+        RecordedOutcome<Integer> outcome = new RecordedOutcome<>();
+        draft.sandbags().subscribe(event -> copy.merge(false, outcome));
+
+        draft.sandbags().increment(1);
+        draft.set("sluice", 2);
+        rig.service.advance(60_000);
+
+        assertThat(outcome.get()).isPositive();
+        assertThat(ada.sandbags().value()).isEqualTo(11);
+        assertThat(ada.get("sluice")).isEqualTo(JsonValue.of(2));
+    }
+
+    @Test
     void aDraftIsPrivateUntilItIsMergedAsOneBatch() {
         open();
         rig.service.advance(120_000);
