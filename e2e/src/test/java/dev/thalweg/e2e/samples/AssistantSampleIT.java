@@ -68,7 +68,6 @@ class AssistantSampleIT {
     private String address = "";
 
     @Test
-    @Tag("gate")
     void aWholeNegotiation() throws Exception {
         browser.expect("400 .* at .*/api/staff/contracts");
         browser.expect("403 .* at .*/thalweg/token");
