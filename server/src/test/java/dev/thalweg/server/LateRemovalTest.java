@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.Rebasing;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonObject;
@@ -20,6 +21,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ben removes a card in whose text Ada has just typed. */
 class LateRemovalTest {
@@ -92,6 +95,30 @@ class LateRemovalTest {
 
         awaitStored();
         assertThat(service.keys(id)).containsExactly("copy");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCommentCountsOnlyForAClientWithTheSecondRules(boolean second) throws Exception {
+        ben.cut();
+        ben = RawClient.open(service.server);
+        ben.statedScopes = second ? List.of(Rebasing.RETURNS_LATE, Rebasing.SECOND_RULES)
+                : List.of(Rebasing.RETURNS_LATE);
+        ben.connect(id, "write", TestTokens.of(id, Scopes.ALL), true, null);
+        assertThat(ben.accepted().object("claims").array("scopes").strings().contains(Rebasing.SECOND_RULES))
+                .isEqualTo(second);
+        String path = ((JsonObject) JsonValue.parse(String.valueOf(handle.get()))).string("url");
+        JsonObject comment = ((JsonObject) JsonValue.parse(set("thread", "1"))).with("marks", Marks.about("", path));
+        beforeTyping = RawClient.sn(ada.accepted(comment.toJson())) - 1;
+
+        send(REMOVAL, JsonObject.EMPTY);
+
+        if (second) {
+            assertThat(ben.nack().string("message")).isEqualTo(Reasons.outdated());
+        } else {
+            awaitStored();
+        }
+        assertThat(service.keys(id).contains("card")).isEqualTo(second);
     }
 
     @Test

@@ -56,7 +56,7 @@ class LateHandlesTest {
         assertThat(entries(ada).keys()).containsExactly("notes");
         assertThat(entries(bob).removing("notes")).isFalse();
 
-        whileAdaTypes(offline, () -> entries(bob).remove("notes"));
+        whileAdaTypes(false, () -> entries(bob).remove("notes"));
         assertThat(entries(ada).keys()).isEmpty();
         assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-removal");
     }
@@ -80,7 +80,7 @@ class LateHandlesTest {
         whileAdaTypes(offline, () -> registers(bob).write("notes", HIS, outcomes::add));
         assertThat(registers(ada).versions("notes")).containsExactly(handle.toJson());
 
-        whileAdaTypes(offline, () -> registers(bob).write("notes", HIS, outcomes::add));
+        whileAdaTypes(false, () -> registers(bob).write("notes", HIS, outcomes::add));
         assertThat(registers(ada).versions("notes")).containsExactly(HIS);
         assertThat(outcomes).containsExactly(new WriteOutcome.Aborted(), new WriteOutcome.Won());
         assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-removal");

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the destroyed ids, values and words of a {@link LateDocument}. It knows what users have seen and done, and no merge rule. */
+/** Finds the destroyed ids, values, words and drags of a {@link LateDocument}. It knows what users have seen and done, and no merge rule. */
 public final class LateOracle {
     /**
      * @param plain  whether a value that it replaces unseen may be lost, because the last write wins
@@ -49,6 +49,8 @@ public final class LateOracle {
     private final List<Work> work = new ArrayList<>();
     /* For each user, the targets of the removals that were returned. */
     private final List<Set<String>> released = new ArrayList<>();
+    /* For each user, what was saved at the last synchronization. */
+    private final List<Map<String, Item>> seen = new ArrayList<>();
     private Map<String, Item> saved;
 
     public LateOracle(int users, JsonObject document) {
@@ -56,6 +58,7 @@ public final class LateOracle {
         for (int i = 0; i < users; i++) {
             work.add(new Work());
             released.add(new HashSet<>());
+            seen.add(saved);
         }
     }
 
@@ -98,6 +101,11 @@ public final class LateOracle {
         work.get(user).removed.addAll(names);
     }
 
+    /** Notes the end of a connection, after which no removal counts as repeated. */
+    public void disconnected(int user) {
+        released.get(user).clear();
+    }
+
     /** @param returned the documents with the work that the user has got back */
     public void synchronizedWith(int user, JsonObject document, List<JsonObject> returned, boolean removalReturned) {
         Work own = work.get(user);
@@ -108,6 +116,15 @@ public final class LateOracle {
                 destroyed.add(name);
             }
         });
+        saved.forEach((name, item) -> {
+            Item earlier = seen.get(user).get(name);
+            if (isId(name) && earlier != null && !parent(earlier).equals(parent(item))
+                    && !parent(after.get(name)).equals(parent(item))
+                    && Collections.disjoint(with(item.within, name), own.repeated)) {
+                destroyed.add(name + " in " + parent(item));
+            }
+        });
+        seen.set(user, after);
         Set<String> back = new HashSet<>();
         returned.forEach(each -> back.addAll(items(each).keySet()));
         without(own.written, after).forEach((name, item) -> {
@@ -128,6 +145,10 @@ public final class LateOracle {
     public void restored(JsonObject document) {
         saved = items(document);
         destroyed.removeAll(saved.keySet());
+    }
+
+    private static String parent(@Nullable Item item) {
+        return item == null ? "" : item.within.getLast();
     }
 
     private static Map<String, Item> without(Map<String, Item> items, Map<String, Item> others) {

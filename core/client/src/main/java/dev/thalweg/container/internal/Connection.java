@@ -362,6 +362,7 @@ public final class Connection {
         ConnectionAttempt old = attempt;
         attempt = null;
         container.submissions.burst.end();
+        container.submissions.late.disconnected();
         nacks.disconnected();
         stopTimer();
         if (old != null) {
@@ -384,7 +385,8 @@ public final class Connection {
         stopTimer();
         refreshToken = false;
         refusedTokens = 0;
-        scopes = connected.claims().scopes();
+        scopes = new ArrayList<>(connected.claims().scopes());
+        nacks.confirmed = scopes.remove(Rebasing.SECOND_RULES);
         String userId = container.services.client().granted(connected.claims().user(), scopes).userId();
         container.restores.userId = userId;
         // The connection of a draft has no user before it is merged.

@@ -56,7 +56,7 @@ final class ConnectionAttempt implements DeltaListener {
 
     void open(DocumentService document) {
         Client own = container.services.client();
-        Client client = own.granted(own.user(), List.of(Rebasing.SCOPE, Rebasing.RETURNS_LATE));
+        Client client = own.granted(own.user(), List.of(Rebasing.SCOPE, Rebasing.RETURNS_LATE, Rebasing.SECOND_RULES));
         delta = document.connect(
                 new ConnectionRequest(client, idle ? ConnectionMode.READ : client.mode(), connection.refreshToken),
                 this);
@@ -158,7 +158,7 @@ final class ConnectionAttempt implements DeltaListener {
             container.submissions.limit(connected.maxMessageSize());
         }
         container.audience.reset(connected.initialClients(), connected.clientId(),
-                container.services.client().granted(connected.claims().user(), connected.claims().scopes()));
+                container.services.client().granted(connected.claims().user(), connection.scopes));
         for (Signal signal : connected.initialSignals()) {
             container.signals.received(signal);
         }

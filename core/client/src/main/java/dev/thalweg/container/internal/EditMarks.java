@@ -35,6 +35,25 @@ public final class EditMarks {
         }
     }
 
+    /** Returns an envelope without the mark {@link Marks#REPEATED}, which holds only on the connection on which it was set. */
+    public static JsonValue withoutRepeated(JsonValue envelope) {
+        if (!(envelope instanceof JsonObject json) || !in(json).has(Marks.REPEATED)) {
+            return envelope;
+        }
+        JsonObject marks = without(in(json), Marks.REPEATED);
+        return marks.size() == 0 ? without(json, "marks") : json.with("marks", marks);
+    }
+
+    static JsonObject without(JsonObject object, String name) {
+        JsonObject.Builder rest = JsonObject.builder();
+        for (int i = 0; i < object.size(); i++) {
+            if (!object.name(i).equals(name)) {
+                rest.put(object.name(i), object.value(i));
+            }
+        }
+        return rest.build();
+    }
+
     /** Returns an envelope with these marks. */
     String addTo(String envelope) {
         return value.size() == 0 ? envelope

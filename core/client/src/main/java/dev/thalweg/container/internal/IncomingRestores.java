@@ -67,9 +67,9 @@ public final class IncomingRestores {
         boolean[] changed = {false};
         Runnable task = () -> changed[0] = ChannelDriver.reconcile(object).changed();
         // In a tree, a pending removal can pass to a copy in which the user has worked. An undo that yields to another
-        // user's edit may no longer bring back the handle of such work.
+        // user's edit, or a move that leaves out a removed node, may no longer bring back the handle of such work.
         if (overtaken.remove(object) && channel.recognizes()
-                || channel.undoing && channel.remoteAt() > container.submissions.late.seen
+                || (channel.undoing || channel.recognizes()) && channel.remoteAt() > container.submissions.late.seen
                         && container.submissions.returns.deletions.editsBehindHandles()) {
             container.submissions.returns.rearrange(channel, task);
         } else {

@@ -4,6 +4,7 @@ import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ public class LateCheck implements Effects {
     static final String REMOVAL = "late-removal";
     static final String MOVE = "late-move";
     static final String WRITE = "late-write";
+    static final String COMMENT = "late-comment";
 
     /** What the author of an operation has not seen. */
     public interface Missed {
@@ -25,6 +27,21 @@ public class LateCheck implements Effects {
 
         /** Returns whether another client has edited a channel. */
         boolean isEdited(Channel channel);
+
+        /** Called for a {@linkplain Subjects subject} that is removed. Returns whether an edit of another client is about it. */
+        default boolean removes(List<String> subject) {
+            return false;
+        }
+
+        /** Returns whether another client has removed a subject. */
+        default boolean isRemoved(List<String> subject) {
+            return false;
+        }
+
+        /** For 0.1.0: returns whether its rules apply, which do not count parents and comments, but each assignment. */
+        default boolean byFirstRules() {
+            return false;
+        }
     }
 
     private final Channel channel;
@@ -45,6 +62,9 @@ public class LateCheck implements Effects {
 
     /** Returns the text of a rejection for its author. */
     public static String reason(String code) {
+        if (code.equals(COMMENT)) {
+            return Reasons.placeDeleted();
+        }
         return code.equals(WRITE) ? "Another user has changed this value in the meantime"
                 : code.equals(MOVE) ? "Another user has moved or removed the destination of this move"
                         : "Another user has edited what this change would remove";
@@ -57,7 +77,8 @@ public class LateCheck implements Effects {
                 code = REMOVAL;
             }
         }
-        return code;
+        List<String> subject = code == null && isLate() ? Subjects.in(marks) : null;
+        return subject != null && missed.isRemoved(subject) ? COMMENT : code;
     }
 
     /** Returns whether no handle leads to a channel after the batch. */
@@ -76,6 +97,16 @@ public class LateCheck implements Effects {
     }
 
     @Override
+    public boolean countsParents() {
+        return isLate() && !missed.byFirstRules();
+    }
+
+    @Override
+    public boolean lastAssignmentWins() {
+        return !missed.byFirstRules() && !marks.has(Marks.FORM);
+    }
+
+    @Override
     public void writes(Object place, @Nullable JsonValue value) {
         if (marks.has(Marks.FORM) && missed.isChanged(channel, place, value)) {
             code = WRITE;
@@ -86,7 +117,8 @@ public class LateCheck implements Effects {
     public void replaces(Object place, @Nullable JsonValue value) {
         if (value != null && checksRemovals()) {
             for (Channel behind : channel.behindHandles(value)) {
-                if (isUnseen(place) || missed.isEdited(behind)) {
+                if (missed.removes(List.of(Marks.ABOUT_TEXT, behind.path())) || isUnseen(place)
+                        || missed.isEdited(behind)) {
                     endangered.add(behind);
                 }
             }
@@ -102,8 +134,20 @@ public class LateCheck implements Effects {
     }
 
     @Override
+    public void removesNode(String identifier) {
+        if (missed.removes(List.of(Marks.ABOUT_NODE, identifier)) && checksRemovals()) {
+            code = REMOVAL;
+        }
+    }
+
+    @Override
     public void strands() {
         code = MOVE;
+    }
+
+    @Override
+    public void overrides(boolean removes) {
+        code = code != null ? code : removes ? REMOVAL : MOVE;
     }
 
     private boolean checksRemovals() {

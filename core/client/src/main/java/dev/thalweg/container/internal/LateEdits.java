@@ -34,11 +34,15 @@ public final class LateEdits {
     int seen;
     /** Whether a late edit comes from a store, which lacks what that has missed. */
     boolean unknown;
+    /** For 0.1.0: whether its service has deferred a batch since the last check. It would defer that again and again. */
+    boolean firstRules;
 
     private final ContainerRuntime container;
-    /* The channels and targets of the returned removals that have not been repeated. */
+    /* The channels and targets of the returned removals that have not been repeated on this connection. */
     private final Set<List<Object>> released = new HashSet<>();
     private boolean marked;
+    /* Whether an edit has repeated one of them. */
+    private boolean repeated;
     /* The sequence number of this container's first join, or 0. */
     private int joinedAt;
 
@@ -61,12 +65,32 @@ public final class LateEdits {
 
     /** Returns the marks of a new edit. It is not checked if it repeats a removal that was returned. */
     JsonObject marks(Channel channel, ChannelOperation operation, JsonObject marks) {
+        List<String> subject = Subjects.in(marks);
+        if (subject != null) {
+            // A reply to a thread whose row is gone already is not late.
+            return received.subjects.exists(subject) ? marks : JsonObject.EMPTY;
+        }
         List<List<Object>> targets = released.isEmpty() ? List.of() : targets(channel, operation);
         if (targets.isEmpty() || !released.containsAll(targets)) {
             return marks;
         }
         targets.forEach(released::remove);
+        repeated = true;
         return marks.with(Marks.REPEATED, JsonValue.of(true));
+    }
+
+    /** Called when a connection has ended. A repetition cannot have seen what is saved while its author is away. */
+    void disconnected() {
+        released.clear();
+        if (repeated) {
+            repeated = false;
+            container.submissions.forEach(operation -> {
+                PendingOp.Edit edit = edit(operation);
+                if (edit != null) {
+                    edit.marks().value = EditMarks.without(edit.marks().value, Marks.REPEATED);
+                }
+            });
+        }
     }
 
     /** Called for an edit that a store has marked as late. */
@@ -92,7 +116,7 @@ public final class LateEdits {
         joinedAt = joinedAt > 0 ? joinedAt : container.quorum.joinedAt(String.valueOf(container.clientId()));
         Submissions submissions = container.submissions;
         // The merge of a draft fails instead.
-        if (container.draft || !marked && !missed().any()) {
+        if (container.draft || !marked && !missed(false).any()) {
             return false;
         }
         container.flush();
@@ -109,6 +133,7 @@ public final class LateEdits {
         if (code == null) {
             marked = false;
             unknown = false;
+            firstRules = false;
             seen = submissions.reference();
             return false;
         }
@@ -158,15 +183,14 @@ public final class LateEdits {
     /** Marks the late edits. */
     void mark() {
         // Without a late batch, a later removal can contain more.
-        boolean found = missed().any();
+        boolean found = missed(false).any();
         while (found) {
-            found = markOnce();
+            found = markOnce(missed(false)) || firstRules && markOnce(missed(true));
             marked |= found;
         }
     }
 
-    private boolean markOnce() {
-        LateCheck.Missed missed = missed();
+    private boolean markOnce(LateCheck.Missed missed) {
         Map<Channel, List<Effects.Of>> channels = new LinkedHashMap<>();
         Map<EditMarks, LateCheck> checks = new LinkedHashMap<>();
         for (PendingBatch batch : batches()) {
@@ -182,6 +206,7 @@ public final class LateEdits {
                 }
             }
         }
+        received.subjects.begin();
         channels.forEach(LateEdits::describe);
         container.submissions.returns.deletions.renew();
         boolean found = false;
@@ -203,8 +228,8 @@ public final class LateEdits {
         }
     }
 
-    private LateCheck.Missed missed() {
-        return received.since("", seen, unknown);
+    private LateCheck.Missed missed(boolean byFirstRules) {
+        return received.since("", seen, unknown, byFirstRules);
     }
 
     /* Returns the pending batches as they were before they were joined. */

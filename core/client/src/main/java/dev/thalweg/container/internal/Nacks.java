@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class Nacks {
     public static final int TOO_LARGE = 413;
 
+    /** Whether the service of the current connection has confirmed {@link Rebasing#SECOND_RULES}. */
+    boolean confirmed;
+
     private final ContainerRuntime container;
     private final Connection connection;
     /* The nacks since the last acknowledgement that a new connection may not cure. */
@@ -73,6 +76,7 @@ public final class Nacks {
             container.parts.blobs.missingAt = container.services.timers().now();
         }
         if (worst.message().equals(Reasons.outdated())) {
+            container.submissions.late.firstRules |= !confirmed;
             connection.reconnect(failure(worst, wait), 0);
         } else if (worst.type() == Nack.Type.THROTTLING) {
             connection.reconnect(failure(worst, wait));

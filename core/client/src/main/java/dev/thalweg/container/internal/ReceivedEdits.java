@@ -13,8 +13,10 @@ public final class ReceivedEdits {
     /** The marks of the operation that is being applied. */
     JsonObject marks = JsonObject.EMPTY;
 
+    final Subjects subjects;
+
     private final ContainerRuntime container;
-    private final LateCheck.Missed nothing = new Since("", Integer.MAX_VALUE, false);
+    private final LateCheck.Missed nothing = new Since("", Integer.MAX_VALUE, false, false);
     /* While the service applies a batch that it checks: what its author has missed, and the checks so far. */
     private LateCheck.Missed missed = nothing;
     private final List<LateCheck> checks = new ArrayList<>();
@@ -23,21 +25,24 @@ public final class ReceivedEdits {
 
     ReceivedEdits(ContainerRuntime container) {
         this.container = container;
+        subjects = new Subjects(container);
     }
 
     /**
      * Returns what a client has missed after a sequence number.
      *
      * @param unknown whether some of these edits were not noted, so that each place may have one
+     * @param first   see {@link LateCheck.Missed#byFirstRules}
      */
-    public LateCheck.Missed since(String clientId, int sequenceNumber, boolean unknown) {
-        return new Since(clientId, sequenceNumber, unknown);
+    public LateCheck.Missed since(String clientId, int sequenceNumber, boolean unknown, boolean first) {
+        return new Since(clientId, sequenceNumber, unknown, first);
     }
 
     /** Begins to check the following operations, given what their author has missed, or ends that. */
     public void check(LateCheck.@Nullable Missed byAuthor) {
         missed = byAuthor == null ? nothing : byAuthor;
         checks.clear();
+        subjects.begin();
     }
 
     /** Returns whether one of these operations has destroyed some of that. */
@@ -73,6 +78,7 @@ public final class ReceivedEdits {
             return null;
         }
         int seenByAll = ofService ? context.minimumSequenceNumber() : late.seen;
+        subjects.received(marks, context, seenByAll);
         LateCheck check = new LateCheck(channel, marks, missed, channel) {
             @Override
             public void writes(Object place, @Nullable JsonValue value) {
@@ -90,11 +96,34 @@ public final class ReceivedEdits {
         private final String clientId;
         private final int seen;
         private final boolean unknown;
+        private final boolean first;
 
-        Since(String clientId, int seen, boolean unknown) {
+        Since(String clientId, int seen, boolean unknown, boolean first) {
+            this.first = first;
             this.clientId = clientId;
             this.seen = seen;
             this.unknown = unknown;
+        }
+
+        @Override
+        public boolean byFirstRules() {
+            return first;
+        }
+
+        @Override
+        public boolean removes(List<String> subject) {
+            subjects.removed.add(subject);
+            return countsSubjects() && subjects.isMentioned(subject, clientId, seen);
+        }
+
+        @Override
+        public boolean isRemoved(List<String> subject) {
+            return countsSubjects() && !subjects.removed.contains(subject) && !subjects.exists(subject);
+        }
+
+        /* A draft cannot give back one edit and keep the others. */
+        private boolean countsSubjects() {
+            return !first && !container.draft;
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.thalweg.container.internal;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoredBatch;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -22,8 +23,12 @@ public final class StoredOperation {
     /** It is not applied or sent any more. It becomes an unsent edit unless it turns out to have been sequenced. */
     public static final int WITHHELD = 2;
 
+    private static final String REPEATED = "\"" + Marks.REPEATED + "\":true";
+    /* The marks end an envelope. */
+    private static final int MAX_MARKS = 2000;
+
     public final int kind;
-    /** The envelope as JSON. */
+    /** The envelope as JSON. It is sent on another connection, and so lacks the mark of a repetition. */
     public final String text;
     final @Nullable JsonObject metadata;
     /** The content of a blob that may have to be uploaded, in Base64. */
@@ -41,7 +46,8 @@ public final class StoredOperation {
             boolean automatic, int undoes) {
         this.undoes = undoes;
         this.kind = kind;
-        this.text = text;
+        this.text = text.indexOf(REPEATED, text.length() - MAX_MARKS) < 0 ? text
+                : EditMarks.withoutRepeated(parse(text)).toJson();
         this.metadata = metadata;
         this.bytes = bytes;
         this.automatic = automatic || isAllocation();
@@ -93,6 +99,10 @@ public final class StoredOperation {
 
     /** Returns the envelope, or an empty object if it is invalid. */
     public JsonObject envelope() {
+        return parse(text);
+    }
+
+    private static JsonObject parse(String text) {
         try {
             return JsonCasts.object(JsonValue.parse(text, MessageBody.CONTENTS), "envelope");
         } catch (ProtocolException e) {

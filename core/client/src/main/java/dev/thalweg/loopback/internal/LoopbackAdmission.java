@@ -115,7 +115,7 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
         try {
             batch = replica(document, rules != null).prepare(messages);
             // All clients of this service are of its release.
-            batch.checkLateEdits();
+            batch.checkLateEdits(false);
             decision = batch.missesCopy() ? Decision.outdated() : Decision.of(batch.problem());
             if (decision instanceof Decision.Accept) {
                 if (rules != null) {

@@ -1,5 +1,6 @@
 package dev.thalweg.loopback.internal;
 
+import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.SummaryVersion;
@@ -84,7 +85,8 @@ final class LoopbackDocument {
         int maxMessageSize = service.options.limits().maxMessageSize();
         TokenClaims claims = new TokenClaims(documentId, "loopback", scopes, client.user(), 0,
                 service.timers.now() / 1000 + 3600);
-        Connected connected = new Connected(clientId, DraftClients.confirmed(client, claims), client.mode(),
+        TokenClaims confirmed = Rebasing.confirmed(request.client().scopes(), DraftClients.confirmed(client, claims));
+        Connected connected = new Connected(clientId, confirmed, client.mode(),
                 maxMessageSize, new ServiceConfiguration(ServiceConfiguration.DEFAULT.blockSize(), maxMessageSize),
                 members, latest, List.of(), ConnectRequest.VERSIONS.get(0), true, service.timers.now());
         connection.link.sendDown(connection, () -> connection.tell(connected));

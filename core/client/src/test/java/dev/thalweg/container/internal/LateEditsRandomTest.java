@@ -76,6 +76,7 @@ class LateEditsRandomTest {
                 user.synchronize();
             } else if (kind < 0.22) {
                 user.peer.container.disconnect();
+                oracle.disconnected(user.index);
             } else if (kind < 0.25) {
                 job.synchronize();
                 job.edit(Action.JOB);

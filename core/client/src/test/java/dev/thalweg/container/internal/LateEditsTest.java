@@ -74,7 +74,12 @@ class LateEditsTest {
                 bob -> root(bob).remove(0, 1)),
         EDITED_OBJECT("late-removal", ada -> child(card(ada), "detail").set("title", TreeContent.of("hers")),
                 bob -> card(bob).set("detail", card("his"))),
-        NEW_OBJECT("late-removal", ada -> card(ada).set("detail", card("hers")), bob -> card(bob).remove("detail")),
+        OBJECT_WITH_HANDLE("late-removal", ada -> card(ada).set("detail",
+                new TreeContent.Fields("Card", Map.of("text", new TreeContent.Json(newText(ada))))),
+                bob -> card(bob).remove("detail")),
+        OBJECT_IN_FORM("late-removal", ada -> card(ada).set("detail", card("hers")),
+                bob -> inForm(tree(bob), () -> card(bob).set("detail", card("his")))),
+        DISCUSSED_TEXT("late-removal", LateEditsTest::commentOnText, bob -> column(bob, 0).remove(0, 1)),
         ROW("late-removal", ada -> grid(ada).setCell(1, 1, HERS), bob -> grid(bob).removeRows(1, 1)),
         MATRIX_COLUMN("late-removal", ada -> grid(ada).setCell(1, 1, HERS), bob -> grid(bob).removeCols(1, 1)),
         TEXT_IN_ROW("late-removal", ada -> text(ada, grid(ada).getCell(0, 0)).insertText(0, "hers"),
@@ -121,6 +126,7 @@ class LateEditsTest {
     enum Harmless {
         OTHER_CARD(ada -> title(ada, "hers"), bob -> root(bob).remove(1, 2)),
         PLAIN_FIELD(ada -> title(ada, "hers"), bob -> title(bob, "his")),
+        PLAIN_OBJECT(ada -> card(ada).set("detail", card("hers")), bob -> card(bob).remove("detail")),
         PLAIN_KEY(ada -> map(ada).set("plain", HERS), bob -> map(bob).delete("plain")),
         PLAIN_CELL(ada -> grid(ada).setCell(1, 1, HERS), bob -> grid(bob).setCell(1, 1, HIS)),
         EQUAL_VALUE(ada -> title(ada, "same"), bob -> inForm(tree(bob), () -> title(bob, "same"))),
@@ -266,7 +272,7 @@ class LateEditsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DISCUSSED_TEXT")
     void anEditOfAnOutdatedContainerIsNotSent(Conflict conflict) {
         bob.link.cut();
         conflict.his.accept(bob.container);
@@ -304,7 +310,7 @@ class LateEditsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DISCUSSED_TEXT")
     void aDraftKeepsItsEditsAndStoresNothing(Conflict conflict) {
         RecordedOutcome<OpenDraft> opened = new RecordedOutcome<>();
         new DocumentVersions(rig.services(rig.link(), ContainerServices.WRITER), rig.documentId).draft(PARTS, opened);
@@ -365,6 +371,18 @@ class LateEditsTest {
         }
         assertThat(bob.rejected).hasSize(1);
         assertThat(state(ada.container)).isNotEqualTo(saved).isEqualTo(state(bob.container));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCommentOnTheTextOfARemovedCardIsReturned(boolean offline) {
+        holdBob(offline);
+        bobMakes(() -> commentOnText(bob.container));
+        List<JsonValue> saved = adaSaves(hers -> column(hers, 0).remove(0, 1));
+        releaseBob(offline);
+
+        assertState(saved, bob.container);
+        assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-comment");
     }
 
     @Test
@@ -686,6 +704,11 @@ class LateEditsTest {
 
     private static void inForm(SharedObject<?, ?> structure, Runnable write) {
         marked(structure, Marks.OF_FORM, write);
+    }
+
+    private static void commentOnText(Container container) {
+        String path = Objects.requireNonNull(Handle.read(card(container).value("text"))).path();
+        marked(map(container), Marks.about("", path), () -> map(container).set("comment", HERS));
     }
 
     private static void derived(Container link, JsonValue from) {

@@ -14,6 +14,12 @@ public interface Effects {
     /** Returns whether another client has put a value into a place that the operation's author has not seen. */
     boolean isUnseen(Object place);
 
+    /** Returns whether the parent that another client has given to a node counts as work. */
+    boolean countsParents();
+
+    /** Returns whether the operation may replace an unseen object that has only been assigned, as it may a number. */
+    boolean lastAssignmentWins();
+
     /** The operation gives a place a value, or empties it. */
     void writes(Object place, @Nullable JsonValue value);
 
@@ -28,11 +34,21 @@ public interface Effects {
     /** The operation removes a place, with its value. */
     void removes(Object place, @Nullable JsonValue value);
 
+    /** The operation removes a node with an identifier, which edits in other places can be about. */
+    void removesNode(String identifier);
+
     /**
      * The operation does not have the effect that its author has seen. It moves a node out of the document, because the
      * destination is removed or is now inside that node. Or it is an obliterate that shifts its author's next edits.
      */
     void strands();
+
+    /**
+     * The operation moves or removes a node that another client has moved elsewhere, or has removed.
+     *
+     * @param removes whether the node is removed after all pending operations
+     */
+    void overrides(boolean removes);
 
     /**
      * A pending operation, and what learns its effects.

@@ -13,6 +13,10 @@ public final class Marks {
     public static final String AGAIN = "again";
     /** A link has computed the value: from an edit of the user with this id, or for {@code true} in a read-only column. */
     public static final String DERIVED = "derived";
+    /** The identifier of a node that the edit is about, as a comment is. */
+    public static final String ABOUT_NODE = "aboutNode";
+    /** The path of a text that the edit is about. */
+    public static final String ABOUT_TEXT = "aboutText";
     /** The code with which the operation is returned. Only stores have it. */
     public static final String LATE = "late";
 
@@ -20,4 +24,10 @@ public final class Marks {
     public static final JsonObject OF_FORM = JsonObject.of(FORM, JsonValue.of(true));
 
     private Marks() {}
+
+    /** Returns those of an edit about a node, or else about a text. Both can be empty. */
+    public static JsonObject about(String identifier, String path) {
+        return !identifier.isEmpty() ? JsonObject.of(ABOUT_NODE, JsonValue.of(identifier))
+                : path.isEmpty() ? JsonObject.EMPTY : JsonObject.of(ABOUT_TEXT, JsonValue.of(path));
+    }
 }

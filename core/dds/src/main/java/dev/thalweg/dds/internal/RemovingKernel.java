@@ -2,6 +2,7 @@ package dev.thalweg.dds.internal;
 
 import dev.thalweg.json.JsonValue;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The kernel of a DDS whose operations can destroy the edits of other clients. */
@@ -23,6 +24,9 @@ public interface RemovingKernel {
     default @Nullable JsonValue expected() {
         return null;
     }
+
+    /** Adds the identifiers of the nodes that it has after the pending operations. */
+    default void addIdentifiers(Set<String> identifiers) {}
 
     /** Returns what a pending operation removes. An operation that repeats it has equal targets. */
     List<Object> targets(ChannelOperation operation);

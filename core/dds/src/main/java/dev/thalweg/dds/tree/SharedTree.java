@@ -17,6 +17,7 @@ import dev.thalweg.dds.tree.internal.Commit;
 import dev.thalweg.dds.tree.internal.Editor;
 import dev.thalweg.dds.tree.internal.Node;
 import dev.thalweg.dds.tree.internal.TreeKernel;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.storage.SummaryNode;
@@ -285,6 +286,11 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         @Override
         public EditContext context() {
             return ChannelDriver.currentEdit(SharedTree.this).context();
+        }
+
+        @Override
+        public JsonObject marks() {
+            return ChannelDriver.marks(SharedTree.this);
         }
 
         @Override

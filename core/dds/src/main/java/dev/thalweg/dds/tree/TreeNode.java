@@ -176,8 +176,8 @@ public final class TreeNode {
     }
 
     /**
-     * Moves elements of an array, which may be this one, into this array. Of concurrent moves and removals of an
-     * element, the last one wins.
+     * Moves elements of an array, which may be this one, into this array. The move is rejected as late if another
+     * user has meanwhile removed an element or moved it to a third array. Within one array, the last move wins.
      *
      * @param index where they go, counted before they leave their places
      * @param start the index of the first in the source

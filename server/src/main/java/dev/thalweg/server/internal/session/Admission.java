@@ -1,5 +1,6 @@
 package dev.thalweg.server.internal.session;
 
+import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.ContainerSize;
 import dev.thalweg.container.internal.replica.Decision;
@@ -117,7 +118,7 @@ final class Admission {
                 }
             }
             if (edit != null && member.returnsLateEdits()) {
-                edit.checkLateEdits();
+                edit.checkLateEdits(!member.declared().contains(Rebasing.SECOND_RULES));
             }
             if (edit != null && member.rebases() && edit.missesCopy()) {
                 decision = Decision.outdated();

@@ -1,5 +1,6 @@
 package dev.thalweg.server.internal.session;
 
+import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.ProtocolException;
@@ -66,7 +67,9 @@ final class Grants {
                 }
             }
         }
-        return new Connected(member.clientId(), DraftClients.confirmed(member.client(), claims), member.client().mode(),
+        return new Connected(member.clientId(),
+                Rebasing.confirmed(member.declared(), DraftClients.confirmed(member.client(), claims)),
+                member.client().mode(),
                 configuration.maxMessageSize(),
                 configuration, others, messages, signals,
                 version(request), request.signalsV2(), now);

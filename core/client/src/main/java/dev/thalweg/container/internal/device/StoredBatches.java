@@ -6,6 +6,7 @@ import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.EditMarks;
 import dev.thalweg.container.internal.MessageDecoder;
 import dev.thalweg.container.internal.PendingBatch;
 import dev.thalweg.container.internal.PendingOp;
@@ -461,7 +462,7 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
 
     private static boolean same(PendingOp operation, MessageDecoder.Envelope envelope) {
         StoredOperation stored = StoredOperation.of(operation);
-        return stored.envelope().equals(envelope.value())
+        return stored.envelope().equals(EditMarks.withoutRepeated(envelope.value()))
                 && stored.localId().equals(StoredOperation.string(envelope.metadata(), "localId"));
     }
 

@@ -5,7 +5,9 @@ import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An edit or a transaction of any client. */
@@ -80,6 +82,8 @@ public final class Commit {
     String refusal;
     /** While it is pending: its moves that would close a cycle, which are no longer among its steps. */
     List<Step> crossed = List.of();
+    /** While it can be late: where its author saw the elements that it moves or removes. */
+    Map<@Nullable Node, Parents.Origin> origins = Collections.emptyMap();
     /** The operation that another client has sent for it. */
     @Nullable
     JsonValue sentAs;

@@ -5,14 +5,19 @@ import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what a commit takes out of the document, by comparing the states before and after it. */
 final class CommitEffects {
     private final Forest forest;
+    private final Duplicates duplicates;
     private final Commit commit;
     private final Effects effects;
     /* The nodes of the document that the commit removes or replaces, and those that it moves. */
@@ -20,8 +25,9 @@ final class CommitEffects {
     private final List<Node> moved = new ArrayList<>();
 
     /* The forest must show the state before the commit. `gone` has what earlier pending commits have removed. */
-    private CommitEffects(Forest forest, Commit commit, Effects effects, Set<@Nullable Node> gone) {
-        this.forest = forest;
+    private CommitEffects(TreeKernel kernel, Commit commit, Effects effects, Set<@Nullable Node> gone) {
+        forest = kernel.timeline.forest;
+        duplicates = kernel.duplicates;
         this.commit = commit;
         this.effects = effects;
         for (Step step : steps(commit)) {
@@ -42,14 +48,23 @@ final class CommitEffects {
     }
 
     /** Reports the effects of the last commit of the trunk. */
-    static void ofReceived(Timeline timeline, Commit commit, Effects effects) {
-        if (effects.isLate() && mayDestroy(commit, effects)) {
+    static void ofReceived(TreeKernel kernel, Commit commit, Effects effects) {
+        Timeline timeline = kernel.timeline;
+        boolean parents = effects.countsParents();
+        if (effects.isLate() && (mayDestroy(commit, effects) || parents && kernel.reinsertions.inserts(commit))) {
             timeline.showTrunk(timeline.end() - 1);
-            CommitEffects found = new CommitEffects(timeline.forest, commit, effects, new HashSet<>());
+            CommitEffects found = new CommitEffects(kernel, commit, effects, new HashSet<>());
+            boolean overtaken = new Parents(kernel, List.of(commit)).overtaken;
+            // All commits of a batch have one reference sequence number.
+            kernel.reinsertions.before(commit, List.of(commit.revision.session, commit.reference));
             timeline.showTrunk(timeline.end());
-            if (!found.strands()) {
+            // Only its author can leave an element out, or knows the later steps.
+            if (kernel.reinsertions.after(commit) && parents || overtaken) {
+                effects.strands();
+            } else if (!found.strands()) {
                 found.reportRemovals();
             }
+            commit.origins = Collections.emptyMap();
         }
         reportWrites(commit, effects);
     }
@@ -59,14 +74,22 @@ final class CommitEffects {
      *
      * @param reconciled whether those that {@linkplain Commit#yields yield} have been adapted to the trunk
      */
-    static void ofPending(Timeline timeline, List<Effects.Of> pending, boolean reconciled) {
+    static void ofPending(TreeKernel kernel, List<Effects.Of> pending, boolean reconciled) {
+        Timeline timeline = kernel.timeline;
         List<CommitEffects> applied = new ArrayList<>();
         Set<@Nullable Node> gone = new HashSet<>();
+        Reinsertions reinsertions = new Reinsertions(timeline.forest, kernel.duplicates);
+        Set<Commit> late = reportParents(kernel, pending);
         for (Effects.Of each : pending) {
-            CommitEffects found = new CommitEffects(timeline.forest, TreeKernel.commitOf(each.operation()),
-                    each.effects(), gone);
+            CommitEffects found = new CommitEffects(kernel, TreeKernel.commitOf(each.operation()), each.effects(),
+                    gone);
+            reinsertions.before(found.commit, found.commit.batch);
             timeline.push(found.commit, Commit.TRUNK);
-            if (found.strands() || found.isTooDeep()) {
+            if (reinsertions.after(found.commit) && found.effects.countsParents()) {
+                found.effects.strands();
+                late.add(found.commit);
+            }
+            if (late.contains(found.commit) || found.strands() || found.isTooDeep()) {
                 timeline.pop();
             } else {
                 applied.add(found);
@@ -86,6 +109,27 @@ final class CommitEffects {
         timeline.showTrunk(timeline.end());
     }
 
+    /* Reports and returns the commits with a step for an element whose parent another user has decided. */
+    private static Set<Commit> reportParents(TreeKernel kernel, List<Effects.Of> pending) {
+        Forest forest = kernel.timeline.forest;
+        Map<Commit, Effects> commits = new LinkedHashMap<>();
+        pending.forEach(each -> commits.put(TreeKernel.commitOf(each.operation()), each.effects()));
+        Set<Commit> late = new HashSet<>();
+        for (Parents.Path path : new Parents(kernel, commits.keySet()).late) {
+            Place place = path.node.place;
+            for (Commit commit : path.commits) {
+                Effects effects = Objects.requireNonNull(commits.get(commit));
+                // The author's own client can also have moved it, in the page before a reload.
+                if (effects.countsParents()
+                        && (place == null || !forest.inDocument(path.node) || effects.isUnseen(place))) {
+                    effects.overrides(path.last == null);
+                    late.add(commit);
+                }
+            }
+        }
+        return late;
+    }
+
     /** Returns the nodes that an applied commit has removed, and the slots in which it has replaced one. */
     static List<Object> targets(Commit commit) {
         List<Object> targets = new ArrayList<>();
@@ -98,8 +142,8 @@ final class CommitEffects {
         return targets;
     }
 
-    /* Of concurrent initializations, the first one counts. */
-    private static List<Step> steps(Commit commit) {
+    /** Returns the steps that have an effect. Of concurrent initializations, the first one counts. */
+    static List<Step> steps(Commit commit) {
         return commit.revertible() && commit.droppedAt == Commit.NEVER ? commit.steps() : List.of();
     }
 
@@ -157,6 +201,22 @@ final class CommitEffects {
         return false;
     }
 
+    /* Returns whether a value has an identifier or a handle, with which other edits can refer to it. */
+    private boolean hasIdentity(Node top) {
+        List<Node> open = new ArrayList<>(List.of(top));
+        while (!open.isEmpty()) {
+            Node node = open.remove(open.size() - 1);
+            JsonValue value = node.value();
+            if (value == null ? duplicates.identifierKey(node) != null : Handle.read(value) != null) {
+                return true;
+            }
+            if (value == null) {
+                open.addAll(node.children());
+            }
+        }
+        return false;
+    }
+
     private void reportRemovals() {
         List<Node> open = new ArrayList<>();
         for (Node node : removed) {
@@ -164,23 +224,31 @@ final class CommitEffects {
             if (place == null || node.placed()) {
                 continue;
             } else if (place instanceof Slot && node.value() == null) {
-                open.add(node);
+                // An assignment replaces another one like a number, but not the edits inside its value.
+                boolean plain = effects.lastAssignmentWins() && effects.isUnseen(place) && !hasIdentity(node);
+                open.addAll(plain ? node.children() : List.of(node));
                 continue;
             }
-            // A move of the removed node itself is not lost, and its cell tells nothing else.
+            // Parents has judged the moves of the removed node itself, and its cell tells nothing else.
             effects.replaces(place instanceof Slot ? place : node, node.value());
-            if (node.value() == null) {
-                open.addAll(node.children());
-            }
+            openChildren(node, open);
         }
         while (!open.isEmpty()) {
             Node node = open.remove(open.size() - 1);
             if (node.place != null) {
                 effects.removes(node.place, valueOf(node));
             }
-            if (node.value() == null) {
-                open.addAll(node.children());
+            openChildren(node, open);
+        }
+    }
+
+    private void openChildren(Node node, List<Node> open) {
+        if (node.value() == null) {
+            String identifier = duplicates.identifier(node);
+            if (!identifier.isEmpty()) {
+                effects.removesNode(identifier);
             }
+            open.addAll(node.children());
         }
     }
 }

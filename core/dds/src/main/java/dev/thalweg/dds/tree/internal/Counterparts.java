@@ -243,6 +243,12 @@ final class Counterparts {
                 cells.put(old, created.cell());
                 target = created.cell();
             }
+            Parents.Origin origin = commit.origins.get(step.node);
+            if (node != null && origin != null) {
+                Node parent = counterpart(origin.parent());
+                commit.origins.put(node,
+                        new Parents.Origin(parent == null ? origin.parent() : parent, null, origin.shown()));
+            }
             if (node != null || target != step.target) {
                 change.steps.set(i, step.with(placed, target));
                 changed = true;

@@ -3,6 +3,7 @@ package dev.thalweg.dds.tree.internal;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +36,7 @@ final class Duplicates {
     /* The nodes that undos of this client have brought back. The undo of a restore can do the same for their copies. */
     private final Set<Node> revived = new HashSet<>();
     private int survivors;
-    /** Whether nodes have arrived while commits were pending, since these were last given their {@link Counterparts}. */
+    /** Whether nodes have arrived or left while commits were pending, since these were last given their {@link Counterparts}. */
     boolean due;
 
     Duplicates(Timeline timeline, Retention retention) {
@@ -52,7 +53,7 @@ final class Duplicates {
             overwrites.received(commit);
         }
         for (Step step : isNeeded() ? commit.steps() : List.<Step>of()) {
-            due |= step.target != null && !timeline.pending.isEmpty();
+            due |= (step.target != null || step.kind == Step.DETACH) && !timeline.pending.isEmpty();
             if (step.node != null && step.target != null && step.node.value() == null) {
                 arrived.add(step.node);
             }
@@ -269,6 +270,13 @@ final class Duplicates {
         Node leaf = key == null ? null : node.child(key);
         JsonValue value = leaf == null ? null : leaf.value();
         return value == null ? "" : value.toJson() + node.type();
+    }
+
+    /** Returns the identifier of a node, or an empty string. */
+    String identifier(Node node) {
+        String key = identifierKey(node);
+        Node leaf = key == null ? null : node.child(key);
+        return leaf != null && leaf.value() instanceof JsonString value ? value.value() : "";
     }
 
     @Nullable

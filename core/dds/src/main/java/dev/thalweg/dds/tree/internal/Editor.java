@@ -295,17 +295,21 @@ public final class Editor {
     }
 
     /*
-     * Leaves out the slots that have another value by now. The others get what the commit has really replaced. The redo of a
-     * creation fills the blank fields of the object that another client has created since.
+     * Leaves out the slots that have another value by now, and the moved elements that have another parent. The other slots get
+     * what the commit has really replaced. The redo of a creation fills the blank fields of the object that another client has
+     * created since.
      */
     private List<Inverse> keepingOthers(Commit commit, List<Inverse> steps) {
         Map<@Nullable Place, Step> writes = new LinkedHashMap<>();
         commit.steps().forEach(step -> writes.put(step.target, step));
+        Set<@Nullable Node> taken = takenAway(commit, steps);
         List<Inverse> kept = new ArrayList<>();
         for (Inverse inverse : steps) {
             Step write = writes.get(inverse.place());
             if (write == null || !(inverse.place() instanceof Slot slot)) {
-                kept.add(inverse);
+                if (inverse.place() == null || !taken.contains(inverse.node())) {
+                    kept.add(inverse);
+                }
             } else if (duplicates.overwrites.isUnchanged(current(slot).node, write.node, commit)) {
                 kept.add(write.name.tree == null ? inverse : new Inverse(write.name.tree, slot));
             } else if (write.node == null && commit.creates) {
@@ -316,6 +320,37 @@ public final class Editor {
             }
         }
         return kept;
+    }
+
+    /* Returns the elements that a commit has moved, and that have been removed or given another parent since. */
+    private Set<@Nullable Node> takenAway(Commit commit, List<Inverse> steps) {
+        Set<@Nullable Node> returning = new HashSet<>();
+        Set<@Nullable Node> removed = new HashSet<>();
+        for (Inverse inverse : steps) {
+            (inverse.place() == null ? removed : returning).add(inverse.node());
+            if (inverse.place() instanceof Slot slot) {
+                removed.add(slot.node);
+            }
+        }
+        Set<@Nullable Node> taken = new HashSet<>();
+        for (Step step : commit.steps()) {
+            Node node = step.node;
+            if (node == null || step.target == null || !step.moves() || step.removedAs != null) {
+                continue;
+            }
+            Node top = node.climb(null, false);
+            Node parent = node.above();
+            boolean stayed = (parent == step.target.owner || parent == duplicates.current(step.target.owner))
+                    && (top == forest.top || returning.contains(top));
+            // One that the undo would otherwise remove is moved back all the same.
+            for (; top == forest.top && parent != null && !stayed; parent = parent.above()) {
+                stayed = removed.contains(parent);
+            }
+            if (!stayed) {
+                taken.add(node);
+            }
+        }
+        return taken;
     }
 
     private Slot current(Slot slot) {

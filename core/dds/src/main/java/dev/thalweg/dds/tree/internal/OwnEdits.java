@@ -70,6 +70,9 @@ final class OwnEdits {
     }
 
     private void submit(Commit commit) {
+        if (kernel.followsParents()) {
+            Parents.noteOrigins(kernel.timeline.forest, commit);
+        }
         TreeOperation operation = kernel.codec.encode(commit, ChangeWriter.Purpose.EDIT);
         commit.firstOrder = commit.revision.order;
         kernel.pending.add(commit);

@@ -2,6 +2,7 @@ package dev.thalweg.dds.tree.internal;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -206,7 +207,9 @@ final class Timeline {
 
     /** Adds the oldest pending commit to the trunk. */
     void acknowledge(int sequenceNumber) {
-        add(pending.removeFirst(), sequenceNumber);
+        Commit commit = pending.removeFirst();
+        commit.origins = Collections.emptyMap();
+        add(commit, sequenceNumber);
         if (pending.isEmpty()) {
             written = null;
         }

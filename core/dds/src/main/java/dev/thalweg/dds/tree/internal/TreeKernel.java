@@ -12,6 +12,7 @@ import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.internal.PendingOperations;
 import dev.thalweg.dds.internal.RemovingKernel;
@@ -33,6 +34,7 @@ import dev.thalweg.json.internal.Fault;
 import dev.thalweg.storage.SummaryNode;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +84,9 @@ public final class TreeKernel
         /** Returns why the present edit is made. */
         EditContext context();
 
+        /** Returns the {@link Marks} that all its edits get. */
+        JsonObject marks();
+
         /** Returns the public form of a node. */
         TreeNode wrap(Node node);
     }
@@ -101,6 +106,7 @@ public final class TreeKernel
     final PendingCommits pending;
     final InitialContent initial;
     final Summaries summaries = new Summaries();
+    final Reinsertions reinsertions;
     private final OwnEdits edits = new OwnEdits(this);
     private @Nullable Host host;
     /* Whether the forest shows this client's view of the whole trunk. */
@@ -124,6 +130,7 @@ public final class TreeKernel
         repetition = new Repetition(timeline);
         contents = new Contents(forest, revisions);
         duplicates = new Duplicates(timeline, retention);
+        reinsertions = new Reinsertions(forest, duplicates);
         codec = new CommitCodec(timeline, repetition);
         pending = new PendingCommits(this, timeline, repetition, codec);
         initial = new InitialContent(timeline, contents, duplicates);
@@ -259,6 +266,7 @@ public final class TreeKernel
         host().changing();
         showTrunk();
         boolean changed = new Counterparts(timeline, duplicates, host().restores()).apply();
+        changed |= new Parents(this, timeline.pending).leaveOut();
         if (changed) {
             pending.early.clear();
             pending.encodeAll(false);
@@ -266,6 +274,11 @@ public final class TreeKernel
         }
         host().received();
         return new Reconciled<>(changed, List::of);
+    }
+
+    /** Returns whether a container checks the new commits. Without one, the last move wins, as in Fluid. */
+    boolean followsParents() {
+        return repetition.listener != null && !host().marks().has(Marks.REPEATED);
     }
 
     /** Returns whether a transaction is running. */
@@ -309,6 +322,9 @@ public final class TreeKernel
         Commit commit;
         try {
             commit = codec.decode(json, reference, true);
+            if (followsParents()) {
+                Parents.noteOriginsOfLast(timeline, commit);
+            }
         } finally {
             revisions.withAdopted = false;
             settled &= !repetition.keep();
@@ -417,7 +433,7 @@ public final class TreeKernel
         settled = false;
         pending.early.clear();
         pending.late.clear();
-        timeline.pending.forEach(commit -> duplicates.due |= commit.undoesSequenced());
+        timeline.pending.forEach(commit -> duplicates.due |= commit.undoesSequenced() || !commit.origins.isEmpty());
         return new TreeWithdrawal(this, timeline, repetition);
     }
 
@@ -487,7 +503,7 @@ public final class TreeKernel
     @Override
     public void describe(List<Effects.Of> operations) {
         showTrunk();
-        CommitEffects.ofPending(timeline, operations, !duplicates.due);
+        CommitEffects.ofPending(this, operations, !duplicates.due);
     }
 
     @Override
@@ -499,6 +515,14 @@ public final class TreeKernel
     public List<Object> targets(ChannelOperation operation) {
         settle();
         return CommitEffects.targets(commitOf(operation));
+    }
+
+    @Override
+    public void addIdentifiers(Set<String> identifiers) {
+        Node root = summaries.readable ? root() : null;
+        if (root != null) {
+            duplicates.visit(root, (identity, node) -> identifiers.add(duplicates.identifier(node)));
+        }
     }
 
     @Override
@@ -601,13 +625,16 @@ public final class TreeKernel
             forest.adopting = own == null && initial.uninitialized() ? initial : null;
             Commit commit = codec.decode(json, reference, false);
             commit.local = local;
+            if (receiving != null && receiving.countsParents()) {
+                Parents.noteOriginsOfLast(timeline, commit);
+            }
             if (own == null) {
                 host().applied(commit, context.clientId());
                 duplicates.received(commit);
             }
             timeline.receive(commit, context.sequenceNumber());
             if (receiving != null) {
-                CommitEffects.ofReceived(timeline, commit, receiving);
+                CommitEffects.ofReceived(this, commit, receiving);
             }
             repetition.keep(previous);
         } catch (ProtocolException e) {

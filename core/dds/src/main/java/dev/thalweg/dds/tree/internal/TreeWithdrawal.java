@@ -30,6 +30,8 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     private final Map<@Nullable Node, @Nullable Node> replaced = new HashMap<>();
     /* The nodes whose moves are withdrawn, and the nodes into which they were moved. */
     private final Map<Node, Node> unmoved = new HashMap<>();
+    /* The removed elements with identifiers that withdrawn commits have brought back. Their copies may stay. */
+    private final Set<@Nullable Node> unreturned = new HashSet<>();
     private boolean schemaLost;
 
     TreeWithdrawal(TreeKernel kernel, Timeline timeline, Repetition repetition) {
@@ -60,7 +62,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         if (Commit.changesSchema(commit.changes)) {
             return schemaLost ? null : operation;
         }
-        if (removesUnmoved(commit)) {
+        if (removesUnmoved(commit) || movesUnreturned(commit)) {
             return null;
         }
         for (Change change : commit.changes) {
@@ -122,6 +124,15 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         return false;
     }
 
+    private boolean movesUnreturned(Commit commit) {
+        for (Step step : commit.steps()) {
+            if (step.moves() && unreturned.contains(step.node)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static boolean creates(Change change, Cell cell) {
         for (Change.NewCell created : change.cells) {
             if (created.cell() == cell) {
@@ -150,6 +161,8 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
                 replaced.put(step.node, slot.node);
             } else if (step.target != null && step.node != null && step.node.placed()) {
                 unmoved.put(step.node, step.target.owner);
+            } else if (step.moves() && step.node != null && !kernel.duplicates.identity(step.node).isEmpty()) {
+                unreturned.add(step.node);
             }
         }
         commit.crossed.forEach(
