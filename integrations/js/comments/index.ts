@@ -1,7 +1,7 @@
 // Threads of comments on a SharedString, or on fields and rows. The editors and React have subpaths of their own, because they are optional.
 
 import { randomId } from "../internal/hash.js";
-import { hideFromEditors } from "../internal/hooks.js";
+import { asWriteAbout, hideFromEditors } from "../internal/hooks.js";
 import { keepRaw } from "../internal/proxies.js";
 import type { JsonValue, SharedMap } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
@@ -11,7 +11,7 @@ import { mentionsOf, storedMentions } from "./mentions.js";
 import { addersOf, anchorsOf, authorIn, internalsOf, invalid, MAX_BODY, MAX_QUOTE, sharedOf } from "./shared.js";
 import { compareIds, firstOf, Store, TARGETS, type Quotation, type StoredThread } from "./store.js";
 import { remainingSurroundings, surroundingsAt, wholeCharacters } from "./surroundings.js";
-import { pathOf, Targets, type Targeted } from "./targets.js";
+import { parse, pathOf, Targets, type Targeted } from "./targets.js";
 
 export type { CommentedContainer, TextRange };
 
@@ -341,9 +341,10 @@ export class Comments {
 
     #addComment(threadId: string, quotation: Quotation, order: number, body: string, { mentions }: CommentOptions): string {
         const id = randomId();
-        this.#anchors.store.map.set(`${threadId}/${id}`, {
-            ...this.#author(), body: requireBody(body), created: Date.now(), order, ...quotation, ...storedMentions(body, mentions),
-        });
+        const { map } = this.#anchors.store;
+        const comment = { ...this.#author(), body: requireBody(body), created: Date.now(), order, ...quotation, ...storedMentions(body, mentions) };
+        const [node, text] = quotation.text.startsWith(TARGETS) ? [parse(quotation.text)?.node ?? "", ""] : ["", quotation.text];
+        asWriteAbout(map, node, text, () => map.set(`${threadId}/${id}`, comment));
         return id;
     }
 

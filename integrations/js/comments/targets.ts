@@ -19,7 +19,8 @@ export interface Targeted {
 export const pathOf = ({ part, node, field }: ThreadTarget): string =>
     TARGETS + [part, node, field].map((each) => encodeURIComponent(each.replaceAll(/\p{Surrogate}/gu, "\ufffd"))).join("/");
 
-function parse(path: string): ThreadTarget | undefined {
+/** Returns the target in the member `text` of a comment. */
+export function parse(path: string): ThreadTarget | undefined {
     try {
         const [part, node, field, excess] = path.slice(TARGETS.length).split("/").map(decodeURIComponent);
         return field === undefined || excess !== undefined ? undefined : { part: part!, node: node!, field };

@@ -54,6 +54,18 @@ export function asFormWrite<T>(owner: object, write: () => T): T {
     }
 }
 
+/** Marks the edits of a map as being about the node with an identifier, or else about a text, so that no removal can miss them. */
+export function asWriteAbout(map: object, identifier: string, path: string, write: () => void): void {
+    // CommentWrites defines it.
+    const mark = hookOf<(identifier: string, path: string) => void>(map, "thalweg.about");
+    mark?.(identifier, path);
+    try {
+        write();
+    } finally {
+        mark?.("", "");
+    }
+}
+
 // Containers and clients: JsStore, WorkHooks, DocumentUser and PageEvents.
 
 /** Returns the option with which a client opens a reserved id, such as that of an internal document: JsClient. */

@@ -1,7 +1,9 @@
 package dev.thalweg.jvm.comments;
 
 import dev.thalweg.container.internal.StoredComments;
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.IntervalCollection;
 import dev.thalweg.dds.string.SequenceInterval;
@@ -222,7 +224,7 @@ public final class Comments {
             throw new IllegalArgumentException(reason);
         }
         StoredComment first = comment(newId(), author, body, 0, quotation(target, quote), List.of());
-        map.set(first.key(), first.toJson().with(Proposals.MEMBER, proposal));
+        store(first, first.toJson().with(Proposals.MEMBER, proposal));
         return first.thread();
     }
 
@@ -483,8 +485,21 @@ public final class Comments {
     private String write(String threadId, Author author, String body, double order, Quotation quotation,
             List<Author> mentions) {
         StoredComment stored = comment(threadId, author, body, order, quotation, mentions);
-        map.set(stored.key(), stored.toJson());
+        store(stored, stored.toJson());
         return stored.comment().id();
+    }
+
+    /* With these marks, a new comment and a removal of its row cannot miss each other. */
+    private void store(StoredComment comment, JsonValue value) {
+        Handle text = comment.quotation().text();
+        Target target = Target.read(text);
+        JsonObject previous = ChannelDriver.mark(map,
+                target == null ? Marks.about("", text.path()) : Marks.about(target.node(), ""));
+        try {
+            map.set(comment.key(), value);
+        } finally {
+            ChannelDriver.mark(map, previous);
+        }
     }
 
     private static StoredComment comment(String threadId, Author author, String body, double order,

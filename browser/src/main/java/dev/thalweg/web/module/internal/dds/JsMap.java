@@ -5,6 +5,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.undo.UndoRedoStackManager;
+import dev.thalweg.web.module.internal.CommentWrites;
 import dev.thalweg.web.module.internal.FormWrites;
 import dev.thalweg.web.module.internal.JsContainer;
 import dev.thalweg.web.module.internal.js.Js;
@@ -31,6 +32,7 @@ public final class JsMap extends JsChannel<MapEvent> {
         super(container, map);
         this.map = map;
         FormWrites.offer(this, map);
+        CommentWrites.offer(this, map);
     }
 
     SharedMap map() {
