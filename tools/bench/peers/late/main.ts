@@ -76,6 +76,7 @@ async function play(open: Product, seed: number) {
             await synchronize(user);
         } else if (kind < 0.22) {
             session.disconnect(user);
+            oracle.disconnected(user);
         } else if (kind < 0.25) {
             await synchronize(JOB);
             edit(JOB, { title: "job", action: (job) => (job.set(["form", choices.first(FIELDS)!], name("v")), { plain: true }) }, choices);

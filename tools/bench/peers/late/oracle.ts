@@ -2,7 +2,7 @@
 
 import { isId, isObject, isText, type Content, type Entries, type Returned } from "./model.js";
 
-export const STRUCTURES = ["nested pages", "their descriptions", "cells of a matrix", "folders", "a map of texts", "a form"] as const;
+export const STRUCTURES = ["nested pages", "their descriptions", "cells of a matrix", "folders", "a map of texts", "a form", "drags of pages"] as const;
 
 export type Structure = (typeof STRUCTURES)[number];
 
@@ -76,11 +76,19 @@ export class Oracle {
     readonly #work: Work[];
     /* For each user, the targets of the removals that were returned. */
     readonly #released: Set<string>[];
+    /* For each user, what was saved at the last synchronization. */
+    readonly #seen: Items[];
 
     constructor(users: number, saved: Entries) {
         this.#saved = itemsOf(saved);
         this.#work = Array.from({ length: users }, () => new Work());
         this.#released = this.#work.map(() => new Set());
+        this.#seen = this.#work.map(() => this.#saved);
+    }
+
+    /** Notes the end of a connection, after which no removal counts as repeated. */
+    disconnected(user: number): void {
+        this.#released[user]!.clear();
     }
 
     /** @param isNew tells the names that the edit has invented from those that an undo brings back */
@@ -125,6 +133,14 @@ export class Oracle {
                 this.destroyed.set(name, structure);
             }
         }
+        for (const [name, { within }] of before) {
+            const [parent, seen] = [within.at(-1), this.#seen[user]!.get(name)?.within.at(-1)];
+            if (isId(name) && seen && seen !== parent && after.get(name)?.within.at(-1) !== parent
+                && ![...within, name].some((each) => work.repeated.has(each))) {
+                this.destroyed.set(`${name} in ${parent}`, STRUCTURES[6]);
+            }
+        }
+        this.#seen[user] = after;
         const back = returned.documents.map(itemsOf);
         for (const [name, { structure, place }] of without(work.written, after)) {
             if (work.removed.has(name) || place && work.overtaken.has(place) && work.plain.has(place)) {
