@@ -21,7 +21,7 @@ class LargePanelsIT {
     final TestBrowser browser = new TestBrowser();
 
     @Test
-    void theFrontPageLoadsTheBoardOnRequestAndTheLaterMoveWins() {
+    void theFrontPageLoadsTheBoardOnRequestAndTheLaterMoveIsReturned() {
         Page page = browser.visit(browser.server().address("/"), new NewContextOptions().setViewportSize(1280, 900));
         browser.demo(page, "#demo [data-rig]").converges();
         assertThat(page
@@ -40,13 +40,14 @@ class LargePanelsIT {
         demo.shows(shown -> assertThat(shown.log()).anyMatch(line -> line.endsWith("move from doing to done · B")));
         demo.screenshot("tree-pending");
         demo.client("a").toggleLink();
-        demo.converges(Map.of("mend-jetty", "to do"));
+        demo.convergesWithResult("An edit of A was returned");
+        demo.converges(Map.of("mend-jetty", "done"));
         assertThat(demo.client("b").root().locator(".drawing text")).hasText(
-                new String[] {"to do", "mend-jetty", "dredge-lock", "paint-buoys", "doing", "done", "sound-ford"});
+                new String[] {"to do", "dredge-lock", "paint-buoys", "doing", "done", "sound-ford", "mend-jetty"});
         assertThat(demo.root().locator("[data-key][data-pending=true]")).hasCount(0);
 
         demo.race();
-        demo.convergesWithResult("A and B edited");
+        demo.convergesWithResult("was returned");
         demo.reset();
         demo.converges(BOARD);
     }

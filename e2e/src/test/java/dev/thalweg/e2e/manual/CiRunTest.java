@@ -129,7 +129,8 @@ class CiRunTest {
         assertThat(calls()).contains("dev lint java", "mvn -B -ntp verify" + OPTIONS, INTEROP, "dev lint js");
 
         write("faults", "");
-        assertThat(run("full", 0)).contains("already passed: first-page verify lint-java gate-tests lint-js", "1 passed");
+        assertThat(run("full", 0)).contains("already passed: first-page verify lint-java gate-tests lint-js",
+                "1 passed");
         assertThat(calls()).noneMatch(call -> call.startsWith("dev ") || call.contains(" verify "));
 
         write("changes", " M pom.xml");

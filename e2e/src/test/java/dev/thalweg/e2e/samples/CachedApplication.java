@@ -32,7 +32,8 @@ record CachedApplication(Path jar, List<String> training) {
         // Several JVMs run tests.
         try (FileChannel file = FileChannel.open(jar.resolveSibling("extracted.lock"), CREATE, WRITE);
                 FileLock _ = file.lock()) {
-            if (!Files.exists(cache) || Files.getLastModifiedTime(cache).compareTo(Files.getLastModifiedTime(jar)) < 0) {
+            if (!Files.exists(cache)
+                    || Files.getLastModifiedTime(cache).compareTo(Files.getLastModifiedTime(jar)) < 0) {
                 java(List.of("-Djarmode=tools", "-jar", jar.toString()), List.of("extract", "--force"),
                         List.of("--destination", folder.toString())).run();
                 java(List.of("-XX:AOTCacheOutput=" + cache, "-Dspring.context.exit=onRefresh"), classPath, training)

@@ -362,7 +362,8 @@ class ReleasedCustomersIT {
     }
 
     private static List<String> arguments(Path data) {
-        return List.of("org.example.customers.CustomersApplication", "--customers.data=" + data, "--customers.password=" + PASSWORD,
+        return List.of("org.example.customers.CustomersApplication", "--customers.data=" + data,
+                "--customers.password=" + PASSWORD,
                 "--server.port=0");
     }
 

@@ -40,8 +40,6 @@ final class LateRemoval {
         reconnect(remover);
         model.when(() -> writer.isSaved() && remover.isSaved(), () -> {
             remover.link().cut();
-            // If the same container repeats a removal that was returned, the removal is stored.
-            model.reload(remover);
             model.when(model::canRace, this::edit);
         });
     }

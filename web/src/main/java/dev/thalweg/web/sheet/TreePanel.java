@@ -51,7 +51,7 @@ final class TreePanel implements Panel<SharedTree> {
 
     @Override
     public String rule() {
-        return "A move never duplicates or loses a card; of concurrent moves, the one sequenced later wins.";
+        return "A move never duplicates or loses a card; of two moves to different columns, the later one goes back to its author.";
     }
 
     @Override
