@@ -34,6 +34,21 @@ async function pages(t, items = [item("rope"), item("tent")]) {
     return { ada: await open("ada"), bob: await open("bob"), open, settle: () => service.settled() };
 }
 
+for (const [late, code, rows, threads] of [["ada", "late-removal", 2, 1], ["bob", "late-comment", 1, 0]]) {
+    test(`of a comment and the removal of its row, the later one is returned with ${code}`, async (t) => {
+        const { settle, ...users } = await pages(t);
+        const codes = [];
+        users[late].container.onRejectedEdit((rejected) => codes.push(rejected.code));
+        users[late].container.disconnect();
+        users.ada.order.items.removeAt(0);
+        users.bob.comments.add({ node: users.bob.order.items[0] }, "Keep this");
+        await settle();
+        users[late].container.connect();
+        await settle();
+        assert.deepEqual([codes, users.ada.order.items.length, users.ada.comments.threads().length], [[code], rows, threads]);
+    });
+}
+
 test("a thread follows its row, is orphaned while that is gone, and returns with it", async (t) => {
     const { ada, bob, open, settle } = await pages(t);
     const id = bob.comments.add({ node: bob.order.items[0], field: "cost" }, "Too high", { quote: "Price of rope" });

@@ -23,10 +23,13 @@ import dev.thalweg.schema.TypedTree;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Threads on fields and rows, and mentions. JavaScript is tested with the same {@code comments.json}. */
 class TargetsTest {
@@ -84,6 +87,23 @@ class TargetsTest {
         assertThat(shown()).containsExactly("Price gone");
         get(client.restore("request", before));
         assertThat(shown()).containsExactly("Price");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"late-removal, Price", "late-comment, ''"})
+    void ofACommentAndTheRemovalOfItsRowTheLaterOneIsReturned(String code, String threads) {
+        SharedDocument<Request> late = code.equals("late-removal") ? ada : bob;
+        CompletableFuture<String> rejected = new CompletableFuture<>();
+        late.onRejectedEdit(edit -> rejected.complete(edit.code()));
+        get(service.settled());
+        late.disconnect();
+        ada.edit(now -> now.list("items").remove(0, 1));
+        bob.edit(now -> now.comments().add(PRICE, "Price", BOB, "Too high"));
+        get(service.settled());
+        late.connect();
+
+        assertThat(get(rejected)).isEqualTo(code);
+        assertThat(String.join("", shown())).isEqualTo(threads);
     }
 
     @Test
