@@ -113,7 +113,7 @@ class CiRunTest {
         assertThat(calls()).contains("test-demo ", "test-installation ", "test-released target/packages");
         for (String option : List.of("-Dtest=", "-Dit.test=")) {
             List<List<String>> parts = calls().stream()
-                    .filter(call -> call.contains("surefire:test") && !call.contains("released"))
+                    .filter(call -> call.contains("-Dit.test=") && !call.contains("released"))
                     .map(call -> List.of(call.split(option)[1].split(" ")[0].split(","))).toList();
             assertThat(parts).hasSize(5);
             assertThat(parts.getLast().getFirst()).isIn("*Test", "*IT");
@@ -131,7 +131,7 @@ class CiRunTest {
         write("faults", "");
         assertThat(run("full", 0)).contains("already passed: first-page verify lint-java gate-tests lint-js",
                 "1 passed");
-        assertThat(calls()).noneMatch(call -> call.startsWith("dev ") || call.contains(" verify "));
+        assertThat(calls()).noneMatch(call -> call.contains(" lint ") || call.contains(" verify ") || call.equals(INTEROP));
 
         write("changes", " M pom.xml");
         assertThat(run("full", 0)).doesNotContain("already passed");

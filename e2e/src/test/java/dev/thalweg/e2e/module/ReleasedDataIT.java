@@ -140,7 +140,7 @@ class ReleasedDataIT {
                 .filter(entry -> JsonValue.of("every record of a journal in SQLite").equals(entry.get("about")))
                 .findFirst().orElseThrow().object("is");
         try (StaticServer host = StaticServer.of(TestBrowser.CONFORMANCE)) {
-            Page page = visit(host.address("/conformance.wasm-runtime.js"), "journal.json");
+            Page page = visit(host.address("/conformance.js"), "journal.json");
             String read = BrowserProgram.load(page, "/conformance", "js").ask("stored", "journal");
             assertThat(CanonicalJson.of(JsonValue.parse(read))).isEqualTo(CanonicalJson.of(expected));
         }
