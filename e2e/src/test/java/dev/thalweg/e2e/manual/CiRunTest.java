@@ -157,6 +157,12 @@ class CiRunTest {
         run("editors clients", 0);
         assertThat(calls()).hasSize(3).filteredOn(call -> call.contains("pre-integration-test")).hasSize(1);
 
+        write("faults", "[[ $* != *editors* ]] || report e2e failsafe a.PageIT error");
+        run("editors clients", 1);
+        write("faults", "");
+        run("--failed", 0);
+        assertThat(calls()).hasSize(2).last().asString().endsWith("-Dit.test=a.PageIT");
+
         write("faults", "exit 1");
         assertThat(run("editors clients", 1)).contains("package FAILED", "editors FAILED", "clients FAILED");
         assertThat(calls()).hasSize(1);
