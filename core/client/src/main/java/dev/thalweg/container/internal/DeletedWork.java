@@ -41,6 +41,8 @@ public final class DeletedWork {
     private final List<Channel> deletedIn = new ArrayList<>();
     /* The late edits of the current withdrawal. */
     private final Set<ChannelOperation> withdrawn = new HashSet<>();
+    /* For channels behind handles, the last edit that was acknowledged after a missed one while others stayed pending. */
+    private final Map<Channel, PendingOp.Edit> overtaken = new LinkedHashMap<>();
     /* The channels to which the initial objects lead, or null if they have to be found again. */
     private @Nullable Set<Channel> reachable;
 
@@ -52,6 +54,23 @@ public final class DeletedWork {
     /** Called when a channel gets its first pending edit. */
     void edited(Channel channel) {
         edited.add(channel);
+    }
+
+    /** Called when an edit has been acknowledged. Only a pending move may still keep its place in the document. */
+    void acknowledged(PendingOp.Edit edit, int reference) {
+        if (container.submissions.count() == 0) {
+            overtaken.clear();
+        } else if (container.inbound.remoteEditAt > reference && !edit.automatic()
+                && !container.initial.all().containsValue(edit.owner())) {
+            overtaken.put(edit.owner(), edit);
+        }
+    }
+
+    /** Returns those of these edits to whose channels a handle leads, as of the last {@link #renew}. */
+    List<PendingOp.Edit> overtaken() {
+        List<PendingOp.Edit> placed = new ArrayList<>(overtaken.values());
+        placed.removeIf(edit -> isDetached(edit.owner()));
+        return placed;
     }
 
     /** Called before an operation of another client is applied to a channel. */
@@ -151,8 +170,13 @@ public final class DeletedWork {
                 || !container.initial.all().containsValue(channel) && isDetached(channel);
     }
 
+    /** Returns whether a change of the pending edits can take the place of edits behind handles. */
+    boolean dependsOnHandles() {
+        return !overtaken.isEmpty() || editsBehindHandles();
+    }
+
     /** Returns whether a channel that is no initial object has pending edits. */
-    boolean editsBehindHandles() {
+    private boolean editsBehindHandles() {
         for (Iterator<Channel> channels = edited.iterator(); channels.hasNext();) {
             Channel channel = channels.next();
             if (channel.pendingCount() > 0 && !container.initial.all().containsValue(channel)) {

@@ -70,7 +70,7 @@ public final class IncomingRestores {
         // user's edit, or a move that leaves out a removed node, may no longer bring back the handle of such work.
         if (overtaken.remove(object) && channel.recognizes()
                 || (channel.undoing || channel.recognizes()) && channel.remoteAt() > container.submissions.late.seen
-                        && container.submissions.returns.deletions.editsBehindHandles()) {
+                        && container.submissions.returns.deletions.dependsOnHandles()) {
             container.submissions.returns.rearrange(channel, task);
         } else {
             task.run();

@@ -270,15 +270,24 @@ public final class Returns {
         List<PendingOp> pending = new ArrayList<>();
         container.submissions.forEach(pending::add);
         List<PendingOp> placed = deletions.select(pending, true);
+        List<PendingOp.Edit> saved = deletions.overtaken();
         task.run();
+        deletions.renew();
+        saved.removeAll(deletions.overtaken());
         // The replay of a later message can rearrange the edits as well.
-        returnUnplaced(placed, state.atLastEdit());
+        returnUnplaced(saved, placed, state.atLastEdit());
     }
 
     /** Returns those of some pending edits that have no place, with a state that shows them. */
     void returnUnplaced(List<PendingOp> edits, StoredCopy state) {
+        returnUnplaced(List.of(), edits, state);
+    }
+
+    /* `saved` has acknowledged edits that have just lost their place. */
+    private void returnUnplaced(List<PendingOp.Edit> saved, List<PendingOp> edits, StoredCopy state) {
         Keeper keeping = keeper;
         state.unsent = new ArrayList<>();
+        saved.forEach(edit -> state.unsent.add(PendingOp.unsent(edit, Reasons.placeDeleted())));
         deletions.select(edits, false).forEach(edit -> state.unsent.add(
                 PendingOp.unsent(edit, Reasons.placeDeleted())));
         if (keeping != null && !state.unsent.isEmpty()) {

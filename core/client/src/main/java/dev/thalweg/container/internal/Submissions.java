@@ -605,6 +605,9 @@ public final class Submissions implements BatchOrder {
     public void acknowledge(PendingOp operation, PendingBatch batch, OperationContext context) {
         operation.owner().acknowledge(operation, context);
         returns.acknowledged();
+        if (operation instanceof PendingOp.Edit edit) {
+            returns.deletions.acknowledged(edit, batch.reference);
+        }
         if (operation instanceof PendingOp.Edit edit && edit.owner().mustRepeat(edit)) {
             pending.addCancelled(edit, batch.idOf(edit));
         }

@@ -34,6 +34,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -93,6 +94,11 @@ class LateEditsRandomTest {
         users.forEach(User::synchronize);
 
         assertThat(oracle.destroyed).isEmpty();
+    }
+
+    @Test
+    void wordsThatWereSavedInARemovedPageReturnWhenItsMoveIsLeftOut() {
+        noValueIsDestroyed(5032);
     }
 
     private void restore(int point) {
