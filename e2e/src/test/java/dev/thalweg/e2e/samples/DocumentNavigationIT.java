@@ -15,11 +15,8 @@ import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
 import dev.thalweg.e2e.support.TestBrowser;
-import java.util.HashSet;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -234,18 +231,14 @@ class DocumentNavigationIT {
         Page page = open("ada", "turbo");
         leave(page);
         awaitSockets(page, 0);
-        Set<Request> running = new HashSet<>();
-        page.onRequest(running::add);
-        page.onResponse(response -> running.remove(response.request()));
-        page.onRequestFailed(running::remove);
+        // Turbo prefetches the link under the pointer, and that answer would replace the cookie of the login.
+        page.mouse().move(0, 0);
         page.context().clearCookies();
         page.goBack();
         assertThat(page.locator("body")).containsText("This document could not be opened");
         assertThat(title(page)).not().isEditable();
         assertThat(page.locator("[contenteditable=true]")).hasCount(0);
 
-        // The answer to a request without a session would replace the cookie of the login.
-        page.waitForCondition(running::isEmpty);
         articles.logIn(page, "ada");
         button(page, "Try again").click();
         awaitStart(page);
