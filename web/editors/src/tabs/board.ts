@@ -60,11 +60,11 @@ export class Board {
         }
     }
 
-    /** Moves the first card of the board by a number of columns, and from the last column on to the first. */
-    advanceFirst(columns: number): void {
-        const from = KEYS.findIndex((key) => this.#view.root[key].length > 0);
-        if (from >= 0) {
-            this.#move(this.#view.root[KEYS[from]][0], KEYS[(from + columns) % KEYS.length], Infinity);
+    /** Moves the card with an index, which counts from the end if it is negative, to the next column or from the last to the first. */
+    advance(index: number): void {
+        const found = KEYS.flatMap((key, from) => this.#view.root[key].map((card) => ({ card, from }))).at(index);
+        if (found) {
+            this.#move(found.card, KEYS[(found.from + 1) % KEYS.length], Infinity);
         }
     }
 

@@ -25,7 +25,7 @@ const CONTENT = `<h2>Flood plan</h2>
 <ul><li>Sandbags go to the mill asap</li></ul>`;
 
 const EXPLANATIONS: Record<string, string> = {
-    document: "Type, comment, drag cards, and accept or decline what the Java service suggests. Cut a link: all edits merge when it is restored.",
+    document: "Type, comment, drag cards, and accept or decline what the Java service suggests. Cut a link: the edits merge when it is restored, unless both have dragged one card.",
     history: "The service knows who changed what. Edit the document, then restore any point: that is one more edit.",
 };
 const TOOLBAR_BUTTONS = 3;
@@ -81,8 +81,8 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
         }
         const history = historyOf(clients[0]);
         const action = button("Race: type and move at once", "race", () => {
-            contents[0].race(" Bring lamps.", 1);
-            contents[1].race(" Bring ropes.", 2);
+            contents[0].race(" Bring lamps.", 0);
+            contents[1].race(" Bring ropes.", -1);
         });
         const frame = new Frame({ clients, contents, latency, action, middle: history });
         const word = wordControls({ service, clients, suggestions: contents[0].suggestions, imported, status, replace });
@@ -189,14 +189,14 @@ class Report implements Content {
         });
     }
 
-    /** Appends words to the first paragraph, and moves the first card by a number of columns. */
-    race(words: string, columns: number): void {
+    /** Appends words to the first paragraph, and moves a card to the next column. */
+    race(words: string, card: number): void {
         const { state, view } = this.#editor;
         let end: number | undefined;
         state.doc.descendants((node, position) => {
             end ??= node.type.name === "paragraph" ? position + node.nodeSize - 1 : undefined;
         });
         view.dispatch(state.tr.insertText(words, end));
-        this.#board.advanceFirst(columns);
+        this.#board.advance(card);
     }
 }
