@@ -48,7 +48,7 @@ const SENTENCES: Readonly<Record<string, readonly string[]>> = {
     reasonDependent: ["it needs an edit that was rejected"],
     reasonLateWrite: ["Another user has changed this value in the meantime"],
     reasonLateRemoval: ["Another user has edited what this change would remove"],
-    reasonLateMove: ["Another user has moved or removed the destination of this move"],
+    reasonLateMove: ["Another user has moved or removed this element or its destination", "Another user has moved or removed the destination of this move"],
     reasonFormChanged: ["This field has no column in the database", "This page has another version *"],
     linkForbidden: ["You are not permitted to make this change"],
     linkInvalid: ["The database does not accept this value", "'*' is not a whole number from % to % without leading zeros"],

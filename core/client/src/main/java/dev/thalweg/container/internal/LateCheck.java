@@ -66,7 +66,7 @@ public class LateCheck implements Effects {
             return Reasons.placeDeleted();
         }
         return code.equals(WRITE) ? "Another user has changed this value in the meantime"
-                : code.equals(MOVE) ? "Another user has moved or removed the destination of this move"
+                : code.equals(MOVE) ? "Another user has moved or removed this element or its destination"
                         : "Another user has edited what this change would remove";
     }
 
