@@ -131,7 +131,8 @@ class CiRunTest {
         write("faults", "");
         assertThat(run("full", 0)).contains("already passed: first-page verify lint-java gate-tests lint-js",
                 "1 passed");
-        assertThat(calls()).noneMatch(call -> call.contains(" lint ") || call.contains(" verify ") || call.equals(INTEROP));
+        assertThat(calls())
+                .noneMatch(call -> call.contains(" lint ") || call.contains(" verify ") || call.equals(INTEROP));
 
         write("changes", " M pom.xml");
         assertThat(run("full", 0)).doesNotContain("already passed");
