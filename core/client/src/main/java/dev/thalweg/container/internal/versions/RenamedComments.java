@@ -49,6 +49,6 @@ public final class RenamedComments {
 
     /** Returns the contents that were sent for an edit if they differ from its operation, otherwise null. */
     public @Nullable JsonValue sentFor(PendingOp.Edit edit) {
-        return sent.isEmpty() ? null : sent.get(edit.text());
+        return sent.isEmpty() ? null : sent.get(edit.knownText());
     }
 }
