@@ -253,7 +253,10 @@ final class EditTransfer implements PendingOp.Owner {
         if (replacing.restored && !operation.repeatableAfterRestore(container.sequenceNumber())) {
             return "it depends on edits that the service has lost";
         }
-        if (container.stores.resolve(edit.owner().path()) == null) {
+        // A comment goes back with the element that it is about.
+        List<String> subject = Subjects.in(edit.marks().value);
+        if (container.stores.resolve(edit.owner().path()) == null
+                || subject != null && !container.submissions.late.received.subjects.exists(subject)) {
             return MISSING;
         }
         written.add(edit.owner().path() + "/" + key(edit));

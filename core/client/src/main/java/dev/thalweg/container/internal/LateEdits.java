@@ -242,7 +242,8 @@ public final class LateEdits {
         return all;
     }
 
-    private static PendingOp.@Nullable Edit edit(PendingOp operation) {
+    /** Returns the edit that an operation is or repeats, or null. */
+    static PendingOp.@Nullable Edit edit(PendingOp operation) {
         return operation instanceof PendingOp.Repeated repeated ? edit(repeated.edit())
                 : operation instanceof PendingOp.Edit edit ? edit : null;
     }

@@ -11,6 +11,7 @@ import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.WriteScopes;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 /*
  * A batch stays or goes as a whole, because it may be a transaction. It needs a withdrawn one if it edits a channel
- * that this has created, has the handle of such a channel or of a blob, or if the Withdrawal of a kernel says so.
+ * that this has created, has the handle of such a channel or of a blob, comments on a node that this has created, or if
+ * the Withdrawal of a kernel says so.
  * The listeners of data structures run when all channels and the store have their new state.
  *
  * That takes time in proportion to all pending batches. If there are many, two shortcuts keep a series of rejections from
@@ -276,7 +278,7 @@ final class Withdrawing {
         for (int i = 0; i < indexes.size(); i++) {
             PendingOp operation = batch.operations.get(i);
             Edited channel = edited(operation);
-            if (refersToLost(operation)) {
+            if (refersToLost(operation) || isAboutLost(operation)) {
                 return false;
             }
             if (channel != null && channel.withdrawal != null && operation instanceof PendingOp.Edit edit) {
@@ -299,6 +301,18 @@ final class Withdrawing {
         allocations.clear();
         submissions.pending.add(batch.unsent(kept, batch.batchId));
         return true;
+    }
+
+    private boolean isAboutLost(PendingOp operation) {
+        PendingOp.Edit edit = LateEdits.edit(operation);
+        if (edit != null && edit.marks().value.get(Marks.ABOUT_NODE) instanceof JsonString node) {
+            for (Edited channel : channels.values()) {
+                if (channel.withdrawal != null && channel.withdrawal.hasTaken(node.value())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private boolean refersToLost(PendingOp operation) {

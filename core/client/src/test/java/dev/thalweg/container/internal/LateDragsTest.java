@@ -168,6 +168,26 @@ class LateDragsTest {
         assertThat(bob.rejected).isEmpty();
     }
 
+    @Test
+    void aCommentGoesBackWithTheBatchThatHasMadeItsCard() {
+        Peer bob = rig.join();
+        Board board = new Board(bob.container);
+        bob.container.disconnect();
+        board.add("c", "doing");
+        board.remove("a");
+        bob.container.flush();
+        play(board, "comment c");
+        play(ada, "drag a done");
+        settle();
+        bob.container.connect();
+        settle();
+
+        assertThat(ada).hasToString("todo: b; doing:; done: a");
+        assertThat(ada.threads()).isEmpty();
+        assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-removal");
+        assertThat(bob.rejected.getFirst().edits().getLast().operation().toJson()).contains("\"key\"");
+    }
+
     @ParameterizedTest
     @CsvSource({"remove a, comment a", "comment a, remove a"})
     void noCommentKeepsADraftFromBeingMerged(String his, String hers) {

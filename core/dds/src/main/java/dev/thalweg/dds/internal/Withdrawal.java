@@ -95,6 +95,11 @@ public class Withdrawal<O extends ChannelOperation, E extends ChannelEvent> {
         return false;
     }
 
+    /** Returns whether a removed operation has made the node with an identifier, and no other node has it now. */
+    public boolean hasTaken(String identifier) {
+        return false;
+    }
+
     /** Removes an operation. If it was kept, it must be the newest of those. */
     public final void remove(int index) {
         Entry<O, E> entry = entries.get(index);

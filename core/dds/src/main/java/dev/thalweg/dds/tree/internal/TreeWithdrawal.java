@@ -32,6 +32,8 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     private final Map<Node, Node> unmoved = new HashMap<>();
     /* The removed elements with identifiers that withdrawn commits have brought back. Their copies may stay. */
     private final Set<@Nullable Node> unreturned = new HashSet<>();
+    /* The identifiers of the nodes that withdrawn commits have made. */
+    private final Set<String> unmade = new HashSet<>();
     private boolean schemaLost;
 
     TreeWithdrawal(TreeKernel kernel, Timeline timeline, Repetition repetition) {
@@ -157,6 +159,9 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         commit.changes.forEach(change -> Repetition.skipCells(change, anchors));
         commit.changes.forEach(this::addSubjects);
         for (Step step : commit.steps()) {
+            if (step.node != null && !step.node.exists()) {
+                addIdentifiers(step.node, unmade);
+            }
             if (step.target instanceof Slot slot && step.node != null && !step.node.exists()) {
                 replaced.put(step.node, slot.node);
             } else if (step.target != null && step.node != null && step.node.placed()) {
@@ -169,6 +174,20 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
                 step -> unmoved.put(Objects.requireNonNull(step.node), Objects.requireNonNull(step.target).owner));
         commit.rollBack();
         Repetition.discard(commit, null);
+    }
+
+    @Override
+    public boolean hasTaken(String identifier) {
+        Node root = timeline.forest.root.node;
+        Set<String> present = new HashSet<>();
+        if (root != null && unmade.contains(identifier)) {
+            addIdentifiers(root, present);
+        }
+        return unmade.contains(identifier) && !present.contains(identifier);
+    }
+
+    private void addIdentifiers(Node top, Set<String> identifiers) {
+        kernel.duplicates.visit(top, (identity, node) -> identifiers.add(kernel.duplicates.identifier(node)));
     }
 
     private void addSubjects(Change change) {
