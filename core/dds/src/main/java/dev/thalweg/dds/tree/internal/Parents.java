@@ -56,7 +56,7 @@ final class Parents {
     private final Set<String> inserted = new HashSet<>();
     /* The elements that undos bring back, by their identities. */
     private final Map<String, Node> returned = new HashMap<>();
-    /* The nodes that the commits put somewhere. Their content is in the document again, whoever has removed them. */
+    /* The nodes that the commits put somewhere. Their content is in the document again, even after a removal by others. */
     private final Set<@Nullable Node> placed = new HashSet<>();
 
     Parents(TreeKernel kernel, Iterable<Commit> commits) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the batches that drag an element by removing it and inserting one with its identifier, and that would lose or
- * double it, because another user has removed the element or the destination. It is told one commit after the other.
+ * double it, because another user has removed the element or the destination. It gets one commit after the other.
  */
 final class Reinsertions {
     private final Forest forest;
