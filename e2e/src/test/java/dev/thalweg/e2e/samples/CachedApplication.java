@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -12,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 
 /**
  * A Spring Boot application that tests start many times. The JVM's cache of its classes halves the time of a start, and
@@ -28,19 +31,29 @@ record CachedApplication(Path jar, List<String> training) {
     ProcessCommand command(List<String> arguments) throws IOException {
         Path folder = jar.resolveSibling("extracted");
         Path cache = jar.resolveSibling("extracted.aot");
+        Path source = jar.resolveSibling("extracted.checksum");
+        String checksum = checksum();
         List<String> classPath = List.of("-cp", folder.resolve(jar.getFileName()).toString());
         // Several JVMs run tests.
         try (FileChannel file = FileChannel.open(jar.resolveSibling("extracted.lock"), CREATE, WRITE);
                 FileLock _ = file.lock()) {
-            if (!Files.exists(cache)
-                    || Files.getLastModifiedTime(cache).compareTo(Files.getLastModifiedTime(jar)) < 0) {
+            if (!Files.exists(cache) || !Files.exists(source) || !Files.readString(source).equals(checksum)) {
+                Files.deleteIfExists(source);
                 java(List.of("-Djarmode=tools", "-jar", jar.toString()), List.of("extract", "--force"),
                         List.of("--destination", folder.toString())).run();
                 java(List.of("-XX:AOTCacheOutput=" + cache, "-Dspring.context.exit=onRefresh"), classPath, training)
                         .run();
+                Files.writeString(source, checksum);
             }
         }
         return java(List.of("-XX:AOTCache=" + cache), classPath, arguments);
+    }
+
+    /* Spring Boot gives each jar the same date, so only its content shows a change. */
+    private String checksum() throws IOException {
+        try (CheckedInputStream in = new CheckedInputStream(Files.newInputStream(jar), new CRC32())) {
+            return in.transferTo(OutputStream.nullOutputStream()) + " " + in.getChecksum().getValue();
+        }
     }
 
     private static ProcessCommand java(List<String> options, List<String> program, List<String> arguments) {
