@@ -31,7 +31,7 @@ class CiRunTest {
             + " -Djunit.jupiter.execution.timeout.default=5m";
     private static final String INTEROP = "dev interop -Dthalweg.phase.docs=none -Dgroups=gate"
             + " -Dthalweg.test.groups=gate -Dthalweg.it.groups=gate -Dsurefire.reportNameSuffix=gate"
-            + " -Dthalweg.web.groups=demo,module,integrations,size,game,gate" + OPTIONS;
+            + " -Dthalweg.web.groups=demo,module,integrations,size,gate" + OPTIONS;
     private static final String GIT = """
             #!/bin/sh
             case $* in
@@ -107,7 +107,7 @@ class CiRunTest {
     }
 
     @Test
-    void theLastPartHasAllClassesOfNoOtherPart() throws Exception {
+    void theFirstPartHasAllClassesOfNoOtherPart() throws Exception {
         write("faults", "");
         assertThat(run("full", 0)).doesNotContain("Left out");
         assertThat(calls()).contains("test-demo ", "test-installation ", "test-released target/packages");
@@ -116,8 +116,8 @@ class CiRunTest {
                     .filter(call -> call.contains("-Dit.test=") && !call.contains("released"))
                     .map(call -> List.of(call.split(option)[1].split(" ")[0].split(","))).toList();
             assertThat(parts).hasSize(5);
-            assertThat(parts.getLast().getFirst()).isIn("*Test", "*IT");
-            assertThat(parts.getLast().stream().skip(1)).containsExactlyElementsOf(parts.stream().limit(4)
+            assertThat(parts.getFirst().getFirst()).isIn("*Test", "*IT");
+            assertThat(parts.getFirst().stream().skip(1)).containsExactlyElementsOf(parts.stream().skip(1)
                     .flatMap(List::stream).filter(each -> !each.equals("none")).map(each -> "!" + each).toList());
         }
     }
@@ -167,6 +167,24 @@ class CiRunTest {
         write("faults", "exit 1");
         assertThat(run("editors clients", 1)).contains("package FAILED", "editors FAILED", "clients FAILED");
         assertThat(calls()).hasSize(1);
+    }
+
+    @Test
+    void onlyAWholeBuildOfTheLibrariesReplacesThatOfTheParts() throws Exception {
+        write("faults", """
+                [[ $1 != interop ]] || report jvm surefire a.StoreTest failure
+                [[ $1 != -B || $* != *editors* ]] || report e2e failsafe a.PageIT error""");
+        assertThat(run("editors libraries", 1)).containsSubsequence("libraries FAILED", "package passed",
+                "editors FAILED");
+        assertThat(calls()).hasSize(2).noneMatch(call -> call.contains("pre-integration-test"));
+
+        write("faults", "");
+        run("--failed", 0);
+        assertThat(calls()).hasSize(3).element(1).asString().contains("pre-integration-test");
+
+        write("faults", "[[ $1 != interop ]] || exit 1");
+        assertThat(run("editors libraries", 1)).contains("libraries FAILED", "editors passed");
+        assertThat(calls()).hasSize(3).element(1).asString().contains("pre-integration-test");
     }
 
     @Test
