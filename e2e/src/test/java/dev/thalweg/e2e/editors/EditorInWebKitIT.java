@@ -4,7 +4,9 @@ import dev.thalweg.e2e.support.BrowserControl;
 import dev.thalweg.e2e.support.WebDriver;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
+@Tag("deep")
 class EditorInWebKitIT extends EditorScenarios {
     private static WebDriver driver;
 

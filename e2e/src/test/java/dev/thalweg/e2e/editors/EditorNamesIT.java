@@ -57,6 +57,7 @@ class EditorNamesIT extends OrderForms {
         ada.waitForCondition(() -> control(ada, "notes").evaluate(IS_ON_THE_EDGE).equals(true));
     }
 
+    @Tag("deep")
     @ParameterizedTest
     @ValueSource(strings = {"geckodriver", "WebKitWebDriver"})
     void aNameMovesNoControlInOtherBrowsers(String program) throws Exception {
