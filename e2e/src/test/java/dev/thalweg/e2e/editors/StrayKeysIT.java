@@ -25,7 +25,7 @@ class StrayKeysIT extends OrderForms {
     private Page ada;
 
     @ParameterizedTest
-    @ValueSource(strings = {"bindForm", "react", "vue", "angular"})
+    @ValueSource(strings = {"bindForm", "react"})
     void anArrivingValueKeepsTheSelection(String binding) throws IOException {
         show(binding);
         control(ada, "title").press("Tab");
@@ -47,6 +47,13 @@ class StrayKeysIT extends OrderForms {
         awaitStored(Order::title, "Old Tool-sets for Ulm");
     }
 
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(strings = {"vue", "angular"})
+    void anArrivingValueKeepsTheSelectionInOtherFrameworks(String binding) throws IOException {
+        anArrivingValueKeepsTheSelection(binding);
+    }
+
     @Test
     void aChangeCountsAsSeenAfterAPause() throws IOException {
         show("bindForm");
@@ -64,7 +71,7 @@ class StrayKeysIT extends OrderForms {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"bindForm", "react", "vue", "angular"})
+    @ValueSource(strings = {"bindForm", "react"})
     void tabDoesNotOverwriteARowThatHasJustArrived(String binding) throws IOException {
         show(binding);
         ada.evaluate("theirs.lines.removeAt(2)");
@@ -79,6 +86,13 @@ class StrayKeysIT extends OrderForms {
         // This answers the question.
         keys("\n");
         awaitLines("saw 8, file 50, axe 2");
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(strings = {"vue", "angular"})
+    void tabDoesNotOverwriteARowThatHasJustArrivedInOtherFrameworks(String binding) throws IOException {
+        tabDoesNotOverwriteARowThatHasJustArrived(binding);
     }
 
     @Test

@@ -84,7 +84,7 @@ class DialogsIT extends ShopPages {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"native", "MUI", "Vuetify", "Bootstrap", "routed"})
+    @ValueSource(strings = {"native", "MUI", "routed"})
     void cancelEscapeAndAClickOutsideDiscard(String kind) {
         Page page = pageWith(kind);
         for (Consumer<Page> dismiss : DISMISSALS) {
@@ -96,6 +96,13 @@ class DialogsIT extends ShopPages {
             awaitNothingUnsaved(page);
         }
         saveOnlyThePrice(page);
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(strings = {"Vuetify", "Bootstrap"})
+    void cancelEscapeAndAClickOutsideDiscardInOtherLibraries(String kind) {
+        cancelEscapeAndAClickOutsideDiscard(kind);
     }
 
     @Test

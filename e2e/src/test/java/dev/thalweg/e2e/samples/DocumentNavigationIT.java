@@ -100,7 +100,7 @@ class DocumentNavigationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"turbo", "htmx2", "htmx4"})
+    @ValueSource(strings = {"turbo", "htmx2"})
     void valuesThatWaitForAButtonStopASearchOnlyIfItWouldReplaceThem(String library) {
         browser.expect("htmx:(sendAbort|afterRequest)");
         Page page = articles.open(browser, "ada", library, id + "&variant=dialog");
@@ -127,6 +127,13 @@ class DocumentNavigationIT {
         assertThat(page.locator(".thalweg-unsaved")).isVisible();
     }
 
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(strings = "htmx4")
+    void valuesThatWaitForAButtonStopASearchOnlyIfItWouldReplaceThemInHtmx4(String library) {
+        valuesThatWaitForAButtonStopASearchOnlyIfItWouldReplaceThem(library);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"htmx2", "htmx4"})
     void aSwappedFormIsBoundOnTheSameSocket(String library) {
@@ -143,7 +150,7 @@ class DocumentNavigationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"turbo", "htmx2", "htmx4"})
+    @ValueSource(strings = {"turbo", "htmx4"})
     void aMorphWithOlderHtmlChangesNothing(String library) {
         Page page = open("ada", library);
         String older = page.request().get(page.url()).text();
@@ -173,6 +180,13 @@ class DocumentNavigationIT {
         assertThat(threadsOf(page).button("Add comment")).isVisible();
         write(page, " again");
         articles.awaitRow(page, id, "Droughts|Dry|<p>The river rose again</p>|Gauge");
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(strings = "htmx2")
+    void aMorphWithOlderHtmlChangesNothingWithIdiomorph(String library) {
+        aMorphWithOlderHtmlChangesNothing(library);
     }
 
     @Test
