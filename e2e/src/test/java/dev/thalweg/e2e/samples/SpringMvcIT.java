@@ -121,6 +121,7 @@ class SpringMvcIT {
     }
 
     @Test
+    @Tag("deep")
     @Timeout(value = 10, unit = MINUTES)
     void allOtherPages() throws Exception {
         inChromium().compare(journeys(name -> !SAMPLE.contains(name)));
