@@ -68,11 +68,17 @@ class SuggestionsIT {
         EditorPages.runInNode(test);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"suggestions-random", "review-random"})
+    @Test
     @Tag("random")
-    void randomSessionsInNode(String test) throws IOException {
-        EditorPages.runInNode(test);
+    void randomCommandsInNode() throws IOException {
+        EditorPages.runInNode("suggestions-random");
+    }
+
+    /** The sessions of {@link #randomSessionsWithRealKeys} in jsdom. */
+    @Test
+    @Tag("deep")
+    void randomSessionsInNode() throws IOException {
+        EditorPages.runInNode("review-random");
     }
 
     @Test

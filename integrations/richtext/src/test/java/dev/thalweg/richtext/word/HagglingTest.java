@@ -40,6 +40,11 @@ class HagglingTest extends RedlineFixture {
         boolean isOurs(int offer) {
             return weBegin == (offer % 2 == 1);
         }
+
+        /** Selects one of the four lengths for each pair of a manner and an ending. */
+        boolean isSample() {
+            return (offers + manner.ordinal() + ending.ordinal()) % (NUMBERS.size() - 1) == 0;
+        }
     }
 
     private boolean named = true;
@@ -59,10 +64,25 @@ class HagglingTest extends RedlineFixture {
         return chains.stream().filter(each -> each.ending != Ending.WE_ACCEPT || !each.isOurs(each.offers));
     }
 
+    static Stream<Chain> sampleChains() {
+        return chains().filter(Chain::isSample);
+    }
+
+    static Stream<Chain> furtherChains() {
+        return chains().filter(each -> !each.isSample());
+    }
+
+    @Tag("deep")
+    @ParameterizedTest
+    @MethodSource
+    void furtherChains(Chain chain) {
+        aChainEndsWithTheRightNumber(chain);
+    }
+
     @Tag("slow")
     @ParameterizedTest
-    @MethodSource("chains")
-    void everyChainEndsWithTheRightNumber(Chain chain) {
+    @MethodSource("sampleChains")
+    void aChainEndsWithTheRightNumber(Chain chain) {
         haggle(chain);
         String last = NUMBERS.get(chain.offers);
         boolean suggests = chain.manner != Manner.DIRECTLY;
@@ -108,7 +128,7 @@ class HagglingTest extends RedlineFixture {
 
     @Test
     void ourRejectedOfferDoesNotLeaveInTheirName() {
-        everyChainEndsWithTheRightNumber(new Chain(true, 3, Manner.ONE_SUGGESTION, Ending.THEY_REJECT_ALL, true));
+        aChainEndsWithTheRightNumber(new Chain(true, 3, Manner.ONE_SUGGESTION, Ending.THEY_REJECT_ALL, true));
     }
 
     @Test

@@ -41,7 +41,17 @@ class WordRandomTest extends WordFixture {
 
     @Test
     void anUnchangedFileChangesNothingAndNoFileChangesTheBase() {
-        for (int seed = 0; seed < CASES; seed++) {
+        reviewFiles(0, CASES / 4);
+    }
+
+    @Tag("deep")
+    @Test
+    void furtherFilesDoNotChangeTheBase() {
+        reviewFiles(CASES / 4, CASES);
+    }
+
+    private void reviewFiles(int firstSeed, int end) {
+        for (int seed = firstSeed; seed < end; seed++) {
             RandomDocuments documents = new RandomDocuments(begin(seed));
             List<TextEdit> contents = documents.contents(10);
             edit(page -> page.text().collaborative().apply(contents));

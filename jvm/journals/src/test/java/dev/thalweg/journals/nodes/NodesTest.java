@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 
 /**
  * 3, 5 and 9 real processes. {@code -Dthalweg.nodes} sets the number of runs and {@code -Dthalweg.fuzz.seed} the first
- * seed; {@code ./dev nodes} performs a hundred. The results are appended to {@code target/nodes/outcomes.txt}, next to
- * the files of failed runs.
+ * seed. The default is one run with 3 processes; {@code ./dev nodes} and {@code ./dev deep} perform a hundred. The results
+ * are appended to {@code target/nodes/outcomes.txt}, next to the files of failed runs.
  */
 @Tag("processes")
 class NodesTest {
     private static final int SEED = Integer.getInteger("thalweg.fuzz.seed", 1);
     private static final int RUNS = Integer.getInteger("thalweg.nodes",
-            Math.max(3, Integer.getInteger("thalweg.cases", 0) / 1000));
+            Math.max(1, Integer.getInteger("thalweg.cases", 0) / 1000));
     private static final int[] SIZES = {9, 3, 5};
     private static final Path FOLDER = Path.of("target/nodes");
 
