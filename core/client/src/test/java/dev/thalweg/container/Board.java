@@ -73,6 +73,16 @@ public record Board(Container container) {
         });
     }
 
+    /** Puts a card with the same identifier and another title into the column of a card, as a restore can. */
+    public void replace(String card, String title) {
+        TreeContent copy = new TreeContent.Json(JsonObject.of("id", JsonValue.of(card), "title", JsonValue.of(title)));
+        TreeNode cards = Objects.requireNonNull(find(card).parent());
+        container.runTransaction(() -> {
+            remove(card);
+            cards.insert(0, List.of(copy));
+        });
+    }
+
     public void reverse(String column) {
         container.runTransaction(() -> names(cards(column)).forEach(card -> drag(card, column)));
     }

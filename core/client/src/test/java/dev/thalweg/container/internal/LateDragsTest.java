@@ -67,6 +67,10 @@ class LateDragsTest {
             copy b todo                | copy b todo              | todo: b a; doing:; done: | late-move
             copy a doing               | drag a done              | todo: b; doing:; done: a | late-removal
             copy a doing               | drag b done              | todo:; doing: a; done: b |
+            remove a                   | rename a hers, copy a todo | todo: a b; doing:; done: | late-removal
+            remove a                   | replace a hers           | todo: a b; doing:; done: | late-removal
+            drag a done, remove done   | replace a hers           | todo: b; doing:; done: a | late-removal
+            remove a                   | copy a todo              | todo: b; doing:; done:   |
             remove a                   | comment a                | todo: a b; doing:; done: | late-removal
             remove todo                | comment a                | todo: a b; doing:; done: | late-removal
             remove b                   | comment a                | todo: a; doing:; done:   |
@@ -329,6 +333,7 @@ class LateDragsTest {
                     Objects.requireNonNull(board.root().get("lastChange")).set("by", TreeContent.of("edited"));
                 });
                 case "rename" -> board.rename(words[1], words[2]);
+                case "replace" -> board.replace(words[1], words[2]);
                 case "pin" -> board.pin(words[1]);
                 case "undo" -> assertThat(undo.undoOperation().done()).isPositive();
                 default -> throw new IllegalArgumentException(step);

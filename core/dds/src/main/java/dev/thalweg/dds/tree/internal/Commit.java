@@ -84,6 +84,11 @@ public final class Commit {
     List<Step> crossed = List.of();
     /** While it can be late: where its author saw the elements that it moves or removes. */
     Map<@Nullable Node, Parents.Origin> origins = Collections.emptyMap();
+    /**
+     * While it can be late: for the nodes inside the copies to which pending edits have passed, the places of their equals
+     * in the originals. A node without an equal has null.
+     */
+    Map<Node, @Nullable Place> copied = Collections.emptyMap();
     /** The operation that another client has sent for it. */
     @Nullable
     JsonValue sentAs;

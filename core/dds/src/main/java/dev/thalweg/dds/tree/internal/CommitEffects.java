@@ -238,6 +238,10 @@ final class CommitEffects {
             if (node.place != null) {
                 effects.removes(node.place, valueOf(node));
             }
+            Place original = commit.copied.get(node);
+            if (original != null ? effects.isUnseen(original) : commit.copied.containsKey(node)) {
+                effects.overrides(true);
+            }
             openChildren(node, open);
         }
     }

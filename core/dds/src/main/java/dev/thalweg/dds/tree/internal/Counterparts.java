@@ -29,6 +29,8 @@ final class Counterparts {
     private final Set<Node> dropped = new HashSet<>();
     /* The counterparts of those that the user has edited. The undo of a restore must not remove them with these edits. */
     private final Set<@Nullable Node> kept = new HashSet<>();
+    /* See Commit.copied. */
+    private final Map<Node, @Nullable Place> copied;
     private boolean changed;
 
     Counterparts(Timeline timeline, Duplicates duplicates, Restores restores) {
@@ -37,6 +39,7 @@ final class Counterparts {
         this.restores = restores;
         forest = timeline.forest;
         present = duplicates.arrived();
+        copied = new HashMap<>(timeline.pending.getFirst().copied);
     }
 
     /** Returns whether a pending commit has changed. */
@@ -80,6 +83,7 @@ final class Counterparts {
             }
         }
         timeline.pending.forEach(commit -> commit.changes.forEach(change -> adapt(commit, change)));
+        timeline.pending.forEach(commit -> commit.copied = copied);
         keepOrder();
         return duplicates.overwrites.adapt(timeline.pending, edited, this::place) || changed;
     }
@@ -300,7 +304,33 @@ final class Counterparts {
             found = other.element(node.index());
             found = Contents.toTypedJson(node).equals(Contents.toTypedJson(found)) ? found : null;
         }
-        nodes.put(node, found != null && found != node && found.type().equals(node.type()) ? found : null);
-        return nodes.get(node);
+        if (found == null || found == node || !found.type().equals(node.type())) {
+            return null;
+        }
+        nodes.put(node, found);
+        if (!identity.isEmpty()) {
+            compare(node, found);
+        }
+        return found;
+    }
+
+    /* A copy arrives as a whole, so no write tells which of its values are new. */
+    private void compare(Node original, Node copy) {
+        Map<String, Node> children = new HashMap<>();
+        original.children().forEach(child -> children.put(key(child), child));
+        for (Node child : copy.children()) {
+            Node equal = children.get(key(child));
+            if (equal == null || !equal.type().equals(child.type()) || !Objects.equals(equal.value(), child.value())) {
+                copied.put(child, null);
+            } else {
+                copied.put(child, equal.place);
+                compare(equal, child);
+            }
+        }
+    }
+
+    private String key(Node child) {
+        String key = child.place instanceof Slot slot ? slot.key : duplicates.identity(child);
+        return key.isEmpty() ? Contents.toTypedJson(child).toJson() : key;
     }
 }
