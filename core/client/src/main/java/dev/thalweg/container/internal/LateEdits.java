@@ -71,10 +71,11 @@ public final class LateEdits {
             return received.subjects.exists(subject) ? marks : JsonObject.EMPTY;
         }
         List<List<Object>> targets = released.isEmpty() ? List.of() : targets(channel, operation);
-        if (targets.isEmpty() || !released.containsAll(targets)) {
+        boolean repeats = !targets.isEmpty() && released.containsAll(targets);
+        targets.forEach(released::remove);
+        if (!repeats) {
             return marks;
         }
-        targets.forEach(released::remove);
         repeated = true;
         return marks.with(Marks.REPEATED, JsonValue.of(true));
     }

@@ -272,6 +272,27 @@ class LateDragsTest {
         assertThat(second.replacements).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"drag", "copy"})
+    void aRepetitionIsCheckedIfItsAuthorHasJustPutACardIntoItsColumn(String how) {
+        Peer bob = rig.join();
+        bob.link.pauseUp(true);
+        play(new Board(bob.container), "remove done");
+        play(ada, "add c done");
+        rig.service.advance(10);
+        bob.link.resume();
+        settle();
+        bob.link.pauseUp(true);
+        play(new Board(bob.container), how + " a done, remove done");
+        play(ada, "rename a hers");
+        rig.service.advance(10);
+        bob.link.resume();
+        settle();
+
+        assertThat(ada.tree().snapshot().toJson()).contains("hers");
+        assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-removal", "late-removal");
+    }
+
     private Program whoseRemovalWasReturned() {
         Program bob = device.open(true);
         bob.link.pauseUp(true);

@@ -130,13 +130,27 @@ final class CommitEffects {
         return late;
     }
 
-    /** Returns the nodes that an applied commit has removed, and the slots in which it has replaced one. */
-    static List<Object> targets(Commit commit) {
+    /**
+     * Returns the nodes that an applied commit has removed, the slots in which it has replaced one, and what pending commits
+     * have put into these nodes. Other users can still be editing that in its former place.
+     */
+    static List<Object> targets(TreeKernel kernel, Commit commit) {
         List<Object> targets = new ArrayList<>();
+        Set<@Nullable Node> gone = new HashSet<>();
         for (Step step : steps(commit)) {
             Object subject = step.subject();
             if (subject != null && step.kind != Step.PLACE && hasContent(step.name.tree)) {
                 targets.add(subject);
+                gone.add(step.name.tree);
+            }
+        }
+        for (Commit each : gone.isEmpty() ? List.<Commit>of() : kernel.timeline.pending) {
+            for (Step step : each.steps()) {
+                Node node = step.node;
+                if (node != null && step.target != null && isIn(gone, node)
+                        && (step.moves() || hasIdentity(kernel.duplicates, node))) {
+                    targets.add(List.of(node));
+                }
             }
         }
         return targets;
@@ -202,7 +216,7 @@ final class CommitEffects {
     }
 
     /* Returns whether a value has an identifier or a handle, with which other edits can refer to it. */
-    private boolean hasIdentity(Node top) {
+    private static boolean hasIdentity(Duplicates duplicates, Node top) {
         List<Node> open = new ArrayList<>(List.of(top));
         while (!open.isEmpty()) {
             Node node = open.remove(open.size() - 1);
@@ -225,7 +239,8 @@ final class CommitEffects {
                 continue;
             } else if (place instanceof Slot && node.value() == null) {
                 // An assignment replaces another one like a number, but not the edits inside its value.
-                boolean plain = effects.lastAssignmentWins() && effects.isUnseen(place) && !hasIdentity(node);
+                boolean plain = effects.lastAssignmentWins() && effects.isUnseen(place)
+                        && !hasIdentity(duplicates, node);
                 open.addAll(plain ? node.children() : List.of(node));
                 continue;
             }

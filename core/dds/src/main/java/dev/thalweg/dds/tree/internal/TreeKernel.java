@@ -514,7 +514,7 @@ public final class TreeKernel
     @Override
     public List<Object> targets(ChannelOperation operation) {
         settle();
-        return CommitEffects.targets(commitOf(operation));
+        return CommitEffects.targets(this, commitOf(operation));
     }
 
     @Override
