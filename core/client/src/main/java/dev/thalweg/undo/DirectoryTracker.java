@@ -156,6 +156,8 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
      */
     private void deleted(String parent, String child) {
         String path = join(parent, child);
+        // Otherwise a repair would delete what others write to a new directory at that path.
+        endClears(scope -> within(scope, path));
         Directory above = root.getWorkingDirectory(parent);
         if (above != null && above.hasSubDirectory(child)) {
             return;

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,7 +97,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
     final class PendingWrites extends PendingEdit {
         private final List<HistoryChange> changes = new ArrayList<>(1);
         private final @Nullable Step step;
-        /** The cleared scope, or null if this is not a clear. */
+        /** The cleared scope, or null if this is not a clear, or that scope is gone. */
         private @Nullable String scope;
         /** For an undo or redo, the top of the history that it has left. */
         private @Nullable Write left;
@@ -338,6 +339,15 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         }
         clears.addLast(writes);
         return writes;
+    }
+
+    /** Notes that the pending clears of some scopes will have no effect on what is written there from now on. */
+    final void endClears(Predicate<String> scopes) {
+        for (PendingWrites clear : clears) {
+            if (clear.scope != null && scopes.test(clear.scope)) {
+                clear.scope = null;
+            }
+        }
     }
 
     /** Records a remote write or deletion. */

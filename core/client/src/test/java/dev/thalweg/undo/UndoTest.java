@@ -304,6 +304,30 @@ class UndoTest {
         assertThat(root.size()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"sub", "deep"})
+    void aClearOfADeletedDirectoryLeavesItsSuccessorAlone(String cleared) {
+        SharedDirectory root = mine.object("directory", SharedDirectory.TYPE);
+        SharedDirectory other = theirs.object("directory", SharedDirectory.TYPE);
+        Directory sub = root.createSubDirectory("sub");
+        Directory deep = sub.createSubDirectory("deep");
+        service.settle();
+        undo.track(root);
+        mine.disconnect();
+        (cleared.equals("sub") ? sub : deep).clear();
+        other.deleteSubDirectory("sub");
+        Directory next = other.createSubDirectory("sub");
+        next.set("k", of(1));
+        next.createSubDirectory("deep").set("k", of(2));
+        service.settle();
+        JsonValue saved = other.snapshot();
+        mine.connect();
+        reconnect();
+
+        assertThat(other.snapshot()).isEqualTo(saved);
+        assertThat(root.snapshot()).isEqualTo(saved);
+    }
+
     @Test
     void undoesIncrementsOfExistingKeys() {
         SharedOrMap map = mine.object("tallies", SharedOrMap.TALLY);
