@@ -39,7 +39,7 @@ public final class DeletedWork {
     /* The channels that the current message has changed, and those of them in which it may have deleted a place. */
     private final Map<Channel, EarlierView> views = new LinkedHashMap<>();
     private final List<Channel> deletedIn = new ArrayList<>();
-    /* The late edits of the current withdrawal. */
+    /* The late moves of the current withdrawal. */
     private final Set<ChannelOperation> withdrawn = new HashSet<>();
     /* For channels behind handles, the last edit that was acknowledged after a missed one while others stayed pending. */
     private final Map<Channel, PendingOp.Edit> overtaken = new LinkedHashMap<>();
@@ -97,7 +97,7 @@ public final class DeletedWork {
         container.inbound.afterMessage(this::finish);
     }
 
-    /** Sets the late edits, which are returned as a rejection instead. */
+    /** Sets the late moves, which are returned as a rejection instead. */
     void withdrawing(List<ChannelOperation> operations) {
         withdrawn.clear();
         withdrawn.addAll(operations);

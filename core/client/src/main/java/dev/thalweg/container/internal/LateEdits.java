@@ -138,17 +138,20 @@ public final class LateEdits {
             seen = submissions.reference();
             return false;
         }
-        List<ChannelOperation> late = new ArrayList<>();
+        // Any other late edit is also returned if it has lost its place, because the rejection's state does not show it then.
+        List<ChannelOperation> moves = new ArrayList<>();
         submissions.pending.forEach(operation -> {
             PendingOp.Edit edit = edit(operation);
             if (edit != null && code(operation) != null) {
-                late.add(edit.operation());
+                if (LateCheck.MOVE.equals(code(operation)) || Withdrawing.moves(operation)) {
+                    moves.add(edit.operation());
+                }
                 if (LateCheck.REMOVAL.equals(code(operation))) {
                     released.addAll(targets(channel(edit), edit.operation()));
                 }
             }
         });
-        submissions.returns.deletions.withdrawing(late);
+        submissions.returns.deletions.withdrawing(moves);
         Withdrawing.run(container, new Rejection(LateCheck.reason(code), null, code), 0);
         return true;
     }

@@ -194,6 +194,12 @@ final class Withdrawing {
         return batch.operations.isEmpty();
     }
 
+    /** Returns whether an operation moves a node of a tree. */
+    static boolean moves(PendingOp operation) {
+        return operation.owner() instanceof Channel owner && owner.recognizes()
+                && operation.knownText().contains("\"moveIn\"");
+    }
+
     private void note(PendingOp operation) {
         if (operation instanceof PendingOp.Edit edit) {
             channels.computeIfAbsent(edit.owner(), channel -> new Edited()).operations.add(edit.operation());
@@ -349,7 +355,7 @@ final class Withdrawing {
             Edited channel = edited(operation);
             if (channel != null && operation.owner() instanceof Channel owner) {
                 owner.withdrawn();
-                moved |= owner.recognizes() && operation.knownText().contains("\"moveIn\"");
+                moved |= moves(operation);
                 SharedObject<?, ?> object = owner.object();
                 if (channel.withdrawal == null && object != null && owner.quarantine() == null) {
                     channel.from = indexes.get(i);

@@ -12,6 +12,8 @@ import dev.thalweg.container.Rig;
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.container.internal.versions.OpenDraft;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
@@ -23,6 +25,7 @@ import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -303,6 +306,26 @@ class LateDragsTest {
         settle();
         assertThat(bob.rejected).hasSize(1);
         return bob;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rename b his", "rename b his, drag b todo"})
+    void aLateValueIsShownAlthoughALateRemovalHidesItsCard(String his) {
+        Peer bob = rig.join();
+        List<String> returned = new ArrayList<>();
+        bob.container.onReturnedWork(work -> returned.add(new Board(work.document()).tree().snapshot().toJson()));
+        Board board = new Board(bob.container);
+        bob.container.disconnect();
+        play(board, "remove done");
+        var _ = ChannelDriver.mark(board.tree(), Marks.OF_FORM);
+        play(board, his);
+        play(ada, "rename b hers, drag b done");
+        settle();
+        bob.container.connect();
+        settle();
+
+        assertThat(ada.tree().snapshot().toJson()).contains("hers");
+        assertThat(returned).anySatisfy(state -> assertThat(state).contains("his"));
     }
 
     @Test

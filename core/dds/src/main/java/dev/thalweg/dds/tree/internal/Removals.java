@@ -191,7 +191,7 @@ final class Removals implements DeletingKernel {
                 // A pending move that closes a cycle leaves no top, but will be returned.
                 Node top = target.owner.climb(null, false);
                 if (top == null ? removed.contains(target.owner) || isInside(node, moved)
-                        : top.name == null ? removed.contains(target.owner)
+                        : top.name == null ? removed.contains(target.owner) || isInside(target.owner, moved)
                                 : isRemovedBy(removing, top) || isInside(node, moved)) {
                     lost.add(node);
                 }
