@@ -118,7 +118,7 @@ public final class ReceivedEdits {
 
         @Override
         public boolean isRemoved(List<String> subject) {
-            return countsSubjects() && !subjects.removed.contains(subject) && !subjects.exists(subject);
+            return countsSubjects() && !subjects.removed.contains(subject) && !subjects.existsAtCheck(subject);
         }
 
         /* A draft cannot give back one edit and keep the others. */

@@ -59,9 +59,17 @@ final class Subjects {
         if (searchedAt == container.sequenceNumber() && isFound(subject)) {
             return true;
         }
-        searchedAt = container.sequenceNumber();
-        identifiers = null;
-        container.submissions.returns.deletions.renew();
+        searchedAt = -1;
+        return existsAtCheck(subject);
+    }
+
+    /** Does the same for the operations that are being checked. Nothing is edited meanwhile, so one search is enough. */
+    boolean existsAtCheck(List<String> subject) {
+        if (searchedAt != container.sequenceNumber()) {
+            searchedAt = container.sequenceNumber();
+            identifiers = null;
+            container.submissions.returns.deletions.renew();
+        }
         return isFound(subject);
     }
 
