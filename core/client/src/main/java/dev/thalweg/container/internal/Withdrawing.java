@@ -8,6 +8,7 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Marks;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
@@ -16,9 +17,11 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -213,11 +216,16 @@ final class Withdrawing {
         }
         boolean allocates = false;
         boolean late = false;
+        Set<String> placed = new HashSet<>();
         for (PendingOp operation : first.operations) {
             if (operation instanceof PendingOp.Edit edit && edit.owner().quarantine() == null
                     && !(first.number == 0 && edit.owner().undoing)) {
                 late |= edit.owner().encodesLate();
                 note(operation);
+                RemovingKernel kernel = edit.owner().removing();
+                if (kernel != null) {
+                    kernel.addIdentifiers(edit.operation(), placed);
+                }
             } else if (operation instanceof PendingOp.Allocate) {
                 allocates = true;
             } else {
@@ -225,7 +233,7 @@ final class Withdrawing {
             }
         }
         // The next batch gets the allocation, so a store must not take it for unchanged.
-        if (allocates && !late) {
+        if (allocates && !late || !placed.isEmpty() && isAnyAbout(placed)) {
             return false;
         }
         for (Map.Entry<Channel, Edited> entry : channels.entrySet()) {
@@ -309,11 +317,30 @@ final class Withdrawing {
         return true;
     }
 
-    private boolean isAboutLost(PendingOp operation) {
+    /* Returns the identifier of the node that an operation is about, or null. */
+    private static @Nullable String about(PendingOp operation) {
         PendingOp.Edit edit = LateEdits.edit(operation);
-        if (edit != null && edit.marks().value.get(Marks.ABOUT_NODE) instanceof JsonString node) {
+        return edit != null && edit.marks().value.get(Marks.ABOUT_NODE) instanceof JsonString node ? node.value()
+                : null;
+    }
+
+    /* Returns whether a batch after the oldest one is about one of some nodes. */
+    private boolean isAnyAbout(Set<String> identifiers) {
+        for (PendingBatch batch : submissions.pending.batches) {
+            for (int i = 0; batch != submissions.pending.batches.peekFirst() && i < batch.operations.size(); i++) {
+                if (identifiers.contains(about(batch.operations.get(i)))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean isAboutLost(PendingOp operation) {
+        String identifier = about(operation);
+        if (identifier != null) {
             for (Edited channel : channels.values()) {
-                if (channel.withdrawal != null && channel.withdrawal.hasTaken(node.value())) {
+                if (channel.withdrawal != null && channel.withdrawal.hasTaken(identifier)) {
                     return true;
                 }
             }

@@ -23,6 +23,8 @@ import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.rules.EditRule;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -193,6 +195,52 @@ class LateDragsTest {
         assertThat(ada.threads()).isEmpty();
         assertThat(bob.rejected).extracting(RejectedEdit::code).containsExactly("late-removal");
         assertThat(bob.rejected.getFirst().edits().getLast().operation().toJson()).contains("\"key\"");
+    }
+
+    /** After the first of many rejections, a batch on which no other depends is withdrawn alone. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 20})
+    void aCommentGoesBackWithACardThatARuleRejects(int later) {
+        rig.service.rule(EditRule.of(DocumentType.of(Board.PARTS), _ -> true, edit -> {
+            if (new Board(edit.after()).places().containsKey("forbidden")) {
+                edit.reject("No such card");
+            }
+        }));
+        Peer bob = rig.join();
+        Board board = new Board(bob.container);
+        bob.link.pauseUp(true);
+        play(board, "add forbidden done, remove forbidden, add forbidden doing, comment forbidden");
+        for (int i = 0; i < later; i++) {
+            play(board, "rename a title" + i);
+        }
+        bob.link.resume();
+        settle();
+
+        assertThat(ada).hasToString("todo: a b; doing:; done:");
+        assertThat(ada.threads()).isEmpty();
+        assertThat(bob.rejected).hasSize(2);
+        assertThat(bob.rejected.getLast().edits().getLast().operation().toJson()).contains("thread");
+    }
+
+    @Test
+    void aCommentGoesBackWithTheUndoThatHasBroughtItsCardBack() {
+        Peer bob = rig.join();
+        Board board = new Board(bob.container);
+        UndoRedoStackManager undo = play(board, "remove a");
+        settle();
+        rig.service.rule(EditRule.of(DocumentType.of(Board.PARTS), _ -> true, edit -> {
+            if (new Board(edit.after()).places().containsKey("a")) {
+                edit.reject("No such card");
+            }
+        }));
+        var _ = undo.undoOperation();
+        bob.container.flush();
+        play(board, "comment a");
+        settle();
+
+        assertThat(ada).hasToString("todo: b; doing:; done:");
+        assertThat(ada.threads()).isEmpty();
+        assertThat(bob.rejected).singleElement().satisfies(rejected -> assertThat(rejected.edits()).hasSize(2));
     }
 
     @ParameterizedTest

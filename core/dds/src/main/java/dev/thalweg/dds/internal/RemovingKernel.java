@@ -28,6 +28,9 @@ public interface RemovingKernel {
     /** Adds the identifiers of the nodes that it has after the pending operations. */
     default void addIdentifiers(Set<String> identifiers) {}
 
+    /** Adds the identifiers of the nodes that a pending operation puts somewhere. */
+    default void addIdentifiers(ChannelOperation operation, Set<String> identifiers) {}
+
     /** Returns what a pending operation removes. An operation that repeats it has equal targets. */
     List<Object> targets(ChannelOperation operation);
 }

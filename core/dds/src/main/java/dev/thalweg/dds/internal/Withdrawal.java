@@ -95,7 +95,7 @@ public class Withdrawal<O extends ChannelOperation, E extends ChannelEvent> {
         return false;
     }
 
-    /** Returns whether a removed operation has made the node with an identifier, and no other node has it now. */
+    /** Returns whether a removed operation has made or brought back the node with an identifier, and no node has it now. */
     public boolean hasTaken(String identifier) {
         return false;
     }

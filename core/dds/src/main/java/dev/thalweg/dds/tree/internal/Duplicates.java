@@ -264,6 +264,13 @@ final class Duplicates {
         }
     }
 
+    /** Adds the identifiers of a node, if there is one, and of those below it. */
+    void addIdentifiers(@Nullable Node top, Set<String> identifiers) {
+        if (top != null) {
+            visit(top, (identity, node) -> identifiers.add(identifier(node)));
+        }
+    }
+
     /** Returns the type and the identifier of a node, or an empty string if it has no identifier. */
     String identity(Node node) {
         String key = identifierKey(node);

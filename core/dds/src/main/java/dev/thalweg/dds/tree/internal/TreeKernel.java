@@ -519,9 +519,13 @@ public final class TreeKernel
 
     @Override
     public void addIdentifiers(Set<String> identifiers) {
-        Node root = summaries.readable ? root() : null;
-        if (root != null) {
-            duplicates.visit(root, (identity, node) -> identifiers.add(duplicates.identifier(node)));
+        duplicates.addIdentifiers(summaries.readable ? root() : null, identifiers);
+    }
+
+    @Override
+    public void addIdentifiers(ChannelOperation operation, Set<String> identifiers) {
+        for (Step step : commitOf(operation).steps()) {
+            duplicates.addIdentifiers(step.target == null ? null : step.node, identifiers);
         }
     }
 

@@ -32,8 +32,10 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     private final Map<Node, Node> unmoved = new HashMap<>();
     /* The removed elements with identifiers that withdrawn commits have brought back. Their copies may stay. */
     private final Set<@Nullable Node> unreturned = new HashSet<>();
-    /* The identifiers of the nodes that withdrawn commits have made. */
+    /* The identifiers of the nodes that withdrawn commits have made or brought back. */
     private final Set<String> unmade = new HashSet<>();
+    /* By identifier, all nodes that can be in the document. Null until one is looked for. */
+    private @Nullable Map<String, Set<Node>> named;
     private boolean schemaLost;
 
     TreeWithdrawal(TreeKernel kernel, Timeline timeline, Repetition repetition) {
@@ -55,6 +57,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     @Override
     protected List<TreeEvent> setAside(ChannelOperation operation) {
         timeline.rollback();
+        addNamed(TreeKernel.commitOf(operation));
         return List.of();
     }
 
@@ -149,6 +152,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         timeline.pending.addLast(TreeKernel.commitOf(operation));
         timeline.push(TreeKernel.commitOf(operation), Commit.TRUNK);
         TreeKernel.commitOf(operation).steps().forEach(step -> unmoved.remove(step.node));
+        addNamed(TreeKernel.commitOf(operation));
         return List.of();
     }
 
@@ -159,8 +163,8 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         commit.changes.forEach(change -> Repetition.skipCells(change, anchors));
         commit.changes.forEach(this::addSubjects);
         for (Step step : commit.steps()) {
-            if (step.node != null && !step.node.exists()) {
-                addIdentifiers(step.node, unmade);
+            if (step.node != null && (!step.node.exists() || commit.undoes > 0 && step.target != null)) {
+                kernel.duplicates.addIdentifiers(step.node, unmade);
             }
             if (step.target instanceof Slot slot && step.node != null && !step.node.exists()) {
                 replaced.put(step.node, slot.node);
@@ -178,16 +182,33 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
 
     @Override
     public boolean hasTaken(String identifier) {
-        Node root = timeline.forest.root.node;
-        Set<String> present = new HashSet<>();
-        if (root != null && unmade.contains(identifier)) {
-            addIdentifiers(root, present);
+        if (!unmade.contains(identifier)) {
+            return false;
+        } else if (named == null) {
+            named = new HashMap<>();
+            addNamed(timeline.forest.root.node);
         }
-        return unmade.contains(identifier) && !present.contains(identifier);
+        for (Node node : named.getOrDefault(identifier, Set.of())) {
+            if (timeline.forest.inDocument(node)) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    private void addIdentifiers(Node top, Set<String> identifiers) {
-        kernel.duplicates.visit(top, (identity, node) -> identifiers.add(kernel.duplicates.identifier(node)));
+    /* Adds what has entered the document because a commit was applied or reverted. */
+    private void addNamed(Commit commit) {
+        for (Step step : commit.steps()) {
+            addNamed(step.target instanceof Slot slot ? slot.node : step.node);
+        }
+    }
+
+    private void addNamed(@Nullable Node top) {
+        Map<String, Set<Node>> all = named;
+        if (all != null && top != null) {
+            kernel.duplicates.visit(top, (identity, node) -> all
+                    .computeIfAbsent(kernel.duplicates.identifier(node), absent -> new HashSet<>()).add(node));
+        }
     }
 
     private void addSubjects(Change change) {
