@@ -1,6 +1,7 @@
 package dev.thalweg.shrink;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.teavm.backend.javascript.JSModuleType;
 import org.teavm.backend.wasm.WasmDebugInfoLocation;
@@ -43,7 +44,12 @@ final class Teavm {
         build.setLog(new EmptyTeaVMToolLog());
         build.setClassPathEntries(classPath);
         build.setMainClass(program.mainClass());
-        build.setTransformers(new String[] {Omissions.class.getName(), Lookups.class.getName()});
+        List<String> transformers = new ArrayList<>(List.of(Omissions.class.getName(), Lookups.class.getName()));
+        // Programs that check TeaVM compare what they print with the JVM.
+        if (program.published() || program.group().contains("demo") || program.group().contains("size")) {
+            transformers.add(RecordTexts.class.getName());
+        }
+        build.setTransformers(transformers.toArray(String[]::new));
         build.setEntryPointName("main");
         build.setTargetType(js ? TeaVMTargetType.JAVASCRIPT : TeaVMTargetType.WEBASSEMBLY_GC);
         build.setTargetDirectory(file.resolveSibling("").toString());
