@@ -638,10 +638,65 @@ export interface ReturnedWork<S extends ContainerSchema = ContainerSchema> {
     readonly document: Container<S>;
     /** The operations that had no effect, oldest first, each with its reason. */
     readonly edits: readonly UnsentEdit[];
+    /** The same edits as things that the user can repeat or dismiss one by one, oldest first. */
+    readonly items: readonly ReturnedItem<S>[];
     /** The reason for the first edit, such as the text of a rule. */
     readonly reason: string;
     /** Deletes the work from the store or the tab. Does nothing after the document was closed. */
     dismiss(): void;
+}
+
+/**
+ * One thing that a user has done, and that is missing in the document. It has the transactions that have returned together for
+ * one reason and one target, and the later ones that needed them. Its `edits` lack the places for which the user has saved a
+ * value since, and it goes when none is left. The `code` is `place-deleted` if another user has deleted its place.
+ */
+export interface ReturnedItem<S extends ContainerSchema = ContainerSchema> extends RejectedEdit {
+    /** Tells it from the other items of its document, for example as the key in a list. */
+    readonly id: string;
+    /** That of its work. */
+    readonly document: Container<S>;
+    /** The place because of which it is back, or else its first one. */
+    readonly target: EditPlace | undefined;
+    /**
+     * Those whose work it has met. `self` is its own author, for example in another tab. The list is empty after a rule's
+     * rejection, and if they are unknown.
+     */
+    readonly users: readonly { readonly id: string; readonly name: string; readonly self: boolean }[];
+    /** Whether {@link repeat} is possible now. */
+    readonly canRepeat: boolean;
+    /**
+     * Makes all of it again as one new edit, on the same nodes and keys, and dismisses it. Rules check that edit, too.
+     *
+     * @returns false if nothing has changed: it has positions in a text or a matrix, a node or a destination is gone, or the
+     * document cannot be edited
+     */
+    repeat(): boolean;
+    /** Deletes it from its work, which goes with its last item. */
+    dismiss(): void;
+    /** Keeps `thalweg-status` from showing it, because this page does. It stays in the list, and counts as unsaved. */
+    takeOver(): void;
+    readonly takenOver: boolean;
+}
+
+/** What an edit that the document lacks has done, and where. */
+export interface EditPlace {
+    /** Any other edit, such as a format or an increment, is a `change`. */
+    readonly action: "set" | "insert" | "remove" | "move" | "change";
+    /** The key of the initial object. It is missing if a handle leads to the data structure. */
+    readonly part?: string;
+    /** The keys and indexes inside the data structure, as the author saw it. A move has those of its destination. */
+    readonly path: readonly (string | number)[];
+    /** In a tree: for each step of the path the identifier of the node there, or an empty string. */
+    readonly identifiers?: readonly string[];
+    /** What was written, or the simple fields of the node that was removed or moved. A secret has none. */
+    readonly value?: JsonValue;
+    /** The identifiers in a value that was written. */
+    readonly contains?: readonly string[];
+    /** The position after a removed range of a text or a matrix. */
+    readonly end?: number;
+    /** Whether the state in which it was made is gone, so that its indexes may be those of other nodes. */
+    readonly inexact?: true;
 }
 
 /** An edit that the service has rejected, and that the client has therefore taken back. */
@@ -681,6 +736,14 @@ export interface UnsentEdit {
     /** The operation as it would have been sent; null for a new data structure or blob. */
     readonly operation: JsonValue;
     readonly reason: string;
+    /** The labels of that reason, as in a {@link RejectedEdit}. A pending edit has the code `pending`. */
+    readonly code?: string;
+    readonly key?: string;
+    readonly arguments?: readonly string[];
+    /** It is the same each time this edit is reported, also after a reload. A new data structure or blob may have none. */
+    readonly id?: string;
+    /** What it has done, and where. */
+    readonly places: readonly EditPlace[];
 }
 
 /** Options for opening a {@link Draft}. */
@@ -875,7 +938,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     onReturnedWork(listener: (work: ReturnedWork<S>) => void): void;
     /**
      * Adds a listener for the same work, of which there can be any number. It receives all work that is not dismissed, oldest
-     * first: immediately, and whenever that changes. Without a store, the tab keeps it across reloads until then.
+     * first: immediately, and whenever that changes. New work is listed before the event `saved`. Without a store, the tab keeps
+     * it across reloads until it is dismissed.
      *
      * @returns a function that removes the listener
      */

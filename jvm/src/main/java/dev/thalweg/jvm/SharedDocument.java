@@ -227,6 +227,14 @@ public interface SharedDocument<T> extends Shared<T> {
     void onReturnedWork(Consumer<? super ReturnedWork<T>> listener);
 
     /**
+     * Adds a listener for the same work, of which there can be any number. It receives all work that is not dismissed, oldest
+     * first: now, and whenever that changes. All threads may repeat or dismiss its {@linkplain ReturnedWork#items items}.
+     *
+     * @param listener runs on the client's thread
+     */
+    Subscription watchReturnedWork(Consumer<? super List<ReturnedWork<T>>> listener);
+
+    /**
      * Deletes the edits of a service document that the service has not acknowledged, from the value and from the store. This
      * includes those of earlier openings and those that wait for {@link #onUnsentWork} or a dismissal. Edits that are on their
      * way may still arrive. Earlier edits cannot be undone any more.

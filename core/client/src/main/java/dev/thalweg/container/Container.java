@@ -217,6 +217,12 @@ public interface Container {
     void onReturnedWork(Listener<? super ReturnedWork<Container>> listener);
 
     /**
+     * Adds a listener for the same work, of which there can be any number. It receives all work that is not dismissed, oldest
+     * first: now, and whenever that changes. New work is listed before {@link ContainerEvent.Saved}.
+     */
+    Subscription watchReturnedWork(Listener<? super List<ReturnedWork<Container>>> listener);
+
+    /**
      * Takes back all pending edits of a {@linkplain #locked locked} document.
      *
      * @throws IllegalStateException unless the container is connected to a locked document, or during a transaction

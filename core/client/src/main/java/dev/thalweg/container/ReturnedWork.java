@@ -10,6 +10,7 @@ import java.util.List;
 public final class ReturnedWork<T> {
     private final T document;
     private final List<UnsentEdit> edits;
+    private final List<ReturnedItem> items;
     private final Runnable dismiss;
 
     /**
@@ -19,11 +20,17 @@ public final class ReturnedWork<T> {
      * @throws IllegalArgumentException if there are no edits
      */
     public ReturnedWork(T document, List<UnsentEdit> edits, Runnable dismiss) {
+        this(document, edits, List.of(), dismiss);
+    }
+
+    /** Does the same with items. */
+    public ReturnedWork(T document, List<UnsentEdit> edits, List<ReturnedItem> items, Runnable dismiss) {
         if (edits.isEmpty()) {
             throw new IllegalArgumentException("edits must not be empty");
         }
         this.document = document;
         this.edits = List.copyOf(edits);
+        this.items = List.copyOf(items);
         this.dismiss = dismiss;
     }
 
@@ -40,14 +47,19 @@ public final class ReturnedWork<T> {
         return edits;
     }
 
+    /** Returns the same edits as things that the user can repeat or dismiss one by one, oldest first. */
+    public List<ReturnedItem> items() {
+        return items;
+    }
+
     /** Returns the reason for the first edit, such as the text of a rule. */
     public String reason() {
         return edits.get(0).reason();
     }
 
     /**
-     * Deletes the work from the store on the device. Until then, each opening of the document returns it again. Does
-     * nothing in Java without a store, or after the document was closed.
+     * Deletes the work from the list of {@link Container#watchReturnedWork}, and from the store on the device. Until then,
+     * each opening of the document returns it again. A closed document no longer changes its store.
      */
     public void dismiss() {
         dismiss.run();

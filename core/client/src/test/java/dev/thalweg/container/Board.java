@@ -58,6 +58,10 @@ public record Board(Container container) {
         Objects.requireNonNull(node.parent()).remove(node.index(), node.index() + 1);
     }
 
+    public void clear(String column) {
+        cards(column).remove(0, cards(column).size());
+    }
+
     /** Moves a card to the beginning of a column. */
     public void drag(String card, String column) {
         TreeNode node = find(card);

@@ -9,6 +9,7 @@ import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.Kernel;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.internal.OperationObserver;
+import dev.thalweg.dds.internal.PlacingKernel;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.Restores;
@@ -197,6 +198,21 @@ public final class ChannelDriver<O extends ChannelOperation> {
     /** Returns the kernel of a DDS whose operations can destroy the edits of others, otherwise null. Internal. */
     public static @Nullable RemovingKernel removing(@Nullable SharedObject<?, ?> object) {
         return object != null && object.kernel() instanceof RemovingKernel kernel ? kernel : null;
+    }
+
+    /** Returns the kernel of a DDS that describes its operations itself, otherwise null. Internal. */
+    public static @Nullable PlacingKernel placing(@Nullable SharedObject<?, ?> object) {
+        return object != null && object.kernel() instanceof PlacingKernel kernel ? kernel : null;
+    }
+
+    /** Decodes an operation of a DDS. Internal. */
+    public static ChannelOperation read(SharedObject<?, ?> object, JsonValue contents) throws ProtocolException {
+        return object.kernel().read(contents);
+    }
+
+    /** Returns a task that makes an encoded write of a key or a cell again, or null for any other operation. Internal. */
+    public static @Nullable Runnable again(SharedObject<?, ?> object, JsonValue contents) throws ProtocolException {
+        return object.again(contents);
     }
 
     /** See {@link dev.thalweg.dds.internal.WithdrawalObserver#repairs}. Internal. */

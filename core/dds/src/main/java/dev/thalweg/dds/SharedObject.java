@@ -3,6 +3,7 @@ package dev.thalweg.dds;
 import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.CurrentEdit;
+import dev.thalweg.dds.internal.DeltaOperation;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.Kernel;
@@ -87,6 +88,13 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
             requireHost().submit(operation.toJson(), operation);
         }
         return operation != null;
+    }
+
+    /* A delta would only remove what its author had seen then. */
+    final @Nullable Runnable again(JsonValue contents) throws ProtocolException {
+        O operation = kernel.read(contents);
+        return operation.repeatable(true) && !(operation instanceof DeltaOperation) && kernel.fits(operation)
+                ? () -> submit(operation) : null;
     }
 
     final @Nullable ChannelHost hostIfAny() {

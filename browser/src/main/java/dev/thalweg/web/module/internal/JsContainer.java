@@ -96,6 +96,7 @@ public class JsContainer {
         writes = new PendingWrites(container);
         changes = new DocumentChanges(platform.timers());
         unsent = new UnsentWork(this, container);
+        EditHooks.install(this, ContainerRuntime.of(container));
         Subscription _ = container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed closed) {
                 pending.fail(closed.failure());
@@ -546,16 +547,17 @@ public class JsContainer {
 
     @JSExport
     public void onReturnedWork(JSObject listener) {
-        unsent.listeners.returned.listen(listener, store != null);
-        unsent.followReturned();
+        unsent.listeners.returned.listen(this, present(), listener);
     }
 
     /** Adds a listener, and returns a function that removes it. */
     @JSExport
     public JSObject watchReturnedWork(JSObject listener) {
-        JSObject remove = unsent.listeners.returned.watch(listener);
-        unsent.followReturned();
-        return remove;
+        return unsent.listeners.returned.watch(this, present(), listener);
+    }
+
+    private Container present() {
+        return store == null ? container : store.container();
     }
 
     JsContainer sibling(Container other) {

@@ -1,53 +1,109 @@
 package dev.thalweg.web.module.internal;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ReturnedItem;
+import dev.thalweg.container.ReturnedWork;
+import dev.thalweg.dds.EditPlace;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.JsListeners;
+import dev.thalweg.web.module.internal.js.Plain;
 import dev.thalweg.web.module.internal.store.JsStore;
-import java.util.function.Function;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
+import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
-/** Passes returned work to the listener of {@code onReturnedWork} and to those of {@code watchReturnedWork}. */
+/** Gives the listeners of {@code onReturnedWork} and {@code watchReturnedWork} one object for each piece of work. */
 final class JsReturnedWork {
-    private final JSObject state = create();
-    private boolean listening;
-
-    /**
-     * Makes the work of a container and of its replacements arrive here.
-     *
-     * @param wrap returns the JavaScript object of a container
-     */
-    void follow(Container container, Function<Container, JsContainer> wrap) {
-        if (!listening) {
-            listening = true;
-            container.onReturnedWork(work -> add(state, wrap.apply(work.document()), JsStore.edits(work.edits()),
-                    work.reason(), JsListeners.function(work::dismiss)));
-        }
+    @JSFunctor
+    private interface Action extends JSObject {
+        boolean run(String name);
     }
+
+    /* The watchers, and the ids of the items that the page shows itself. */
+    private final JSObject state = create();
+    private Map<ReturnedWork<Container>, JSObject> works = new HashMap<>();
+    private Map<Container, JsContainer> documents = new HashMap<>();
+    private boolean listening;
+    private boolean watched;
 
     boolean isFollowed() {
-        return listening;
+        return listening || watched;
     }
 
-    /** @param stored whether a store keeps the work, so that the listener also receives earlier work */
-    void listen(JSObject listener, boolean stored) {
-        listen(state, Js.function(listener, "listener"), stored);
+    /** @param container the present one of the document */
+    void listen(JsContainer document, Container container, JSObject listener) {
+        JSObject checked = Js.function(listener, "listener");
+        listening = true;
+        container.onReturnedWork(work -> {
+            JSObject shown = works.containsKey(work) ? works.get(work) : toJs(work, document.sibling(work.document()));
+            // Such a program need not dismiss its work, so the tab does not keep it.
+            if (!watched && document.store == null) {
+                work.dismiss();
+            }
+            tell(checked, shown);
+        });
     }
 
     /** Adds a listener for the list of work, and returns a function that removes it. */
-    JSObject watch(JSObject listener) {
-        return watch(state, Js.function(listener, "listener"));
+    JSObject watch(JsContainer document, Container container, JSObject listener) {
+        JSObject checked = Js.function(listener, "listener");
+        if (!watched) {
+            watched = true;
+            Subscription _ = container.watchReturnedWork(all -> list(all, document));
+        }
+        return watch(state, checked);
     }
 
-    /** Empties the list, because the store has discarded the work. */
-    void clear() {
-        clear(state);
+    private void list(List<ReturnedWork<Container>> all, JsContainer owner) {
+        Map<ReturnedWork<Container>, JSObject> earlier = works;
+        Map<Container, JsContainer> seen = documents;
+        works = new HashMap<>();
+        documents = new HashMap<>();
+        JSObject list = Js.array(List.of());
+        for (ReturnedWork<Container> work : all) {
+            JsContainer document = seen.computeIfAbsent(work.document(), owner::sibling);
+            JSObject shown = earlier.computeIfAbsent(work, absent -> toJs(work, document));
+            documents.put(work.document(), document);
+            works.put(work, shown);
+            push(list, shown);
+        }
+        set(state, list);
     }
 
-    /* A program without a store and a watcher need not dismiss its work, so that is not kept. */
+    private JSObject toJs(ReturnedWork<Container> work, JsContainer document) {
+        JSObject shown = work(document, JsStore.edits(work.edits()), work.reason(),
+                JsListeners.function(work::dismiss));
+        for (ReturnedItem item : work.items()) {
+            List<String> ids = new ArrayList<>();
+            List<JsonValue> users = new ArrayList<>();
+            item.edits().forEach(edit -> ids.add(edit.id()));
+            item.users().forEach(user -> users
+                    .add(Plain.object().put("id", user.id()).put("name", user.name()).put("self", user.self())
+                            .build()));
+            EditPlace target = item.target();
+            addItem(state, shown, Js.out(ids), item.reason(), Js.out(target == null ? null : target.toJson()),
+                    Js.array(users), name -> act(item, name));
+        }
+        return shown;
+    }
+
+    private static boolean act(ReturnedItem item, String name) {
+        if (name.equals("dismiss")) {
+            item.dismiss();
+            return true;
+        }
+        return name.equals("repeat") ? item.repeat() : item.canRepeat();
+    }
+
     @JSBody(script = """
-            var state = {list: [], watchers: new Set()};
+            var state = {list: [], watchers: new Set(), taken: new Set()};
             state.tell = function(watcher) {
               try { watcher(state.list); } catch (error) { console.error(error); }
             };
@@ -58,31 +114,46 @@ final class JsReturnedWork {
             return state;""")
     private static native JSObject create();
 
-    @JSBody(params = {"state", "seen", "edits", "reason", "dismiss"}, script = """
-            var work = {document: seen, edits: edits, reason: reason, dismiss: function() {
-              dismiss();
-              state.set(state.list.filter(function(other) { return other !== work; }));
-            }};
-            if (state.keeps) state.set(state.list.concat(work)); else dismiss();
-            if (state.listener) (0, state.listener)(work);""")
-    private static native void add(JSObject state, Object seen, JSObject edits, String reason, JSObject dismiss);
+    @JSBody(params = {"seen", "edits", "reason", "dismiss"}, script = """
+            return {document: seen, edits: edits, items: [], reason: reason, dismiss: dismiss};""")
+    static native JSObject work(Object seen, JSObject edits, String reason, JSObject dismiss);
 
-    @JSBody(params = {"state", "listener", "stored"}, script = """
-            state.listener = listener;
-            if (stored) {
-              state.keeps = true;
-              state.list.forEach(function(work) { state.tell(function() { listener(work); }); });
-            }""")
-    private static native void listen(JSObject state, JSObject listener, boolean stored);
+    @JSBody(params = {"state", "work", "ids", "reason", "target", "users", "act"}, script = """
+            if (state.work !== work) {
+              state.work = work;
+              state.edits = new Map(work.edits.map(function(edit) { return [edit.id, edit]; }));
+            }
+            var edits = ids.map(function(id) { return state.edits.get(id); });
+            var cause = edits.find(function(edit) { return edit.reason === reason; });
+            var isTaken = function() { return ids.some(function(id) { return state.taken.has(id); }); };
+            work.items.push(Object.defineProperties({
+              id: ids[0], document: work.document, edits: edits, target: target, users: users, reason: reason,
+              code: cause.code, field: cause.field, key: cause.key, 'arguments': cause['arguments'], unlabelled: cause.unlabelled,
+              repeat: function() { return !!act('repeat'); },
+              dismiss: function() { act('dismiss'); },
+              takeOver: function() {
+                if (!isTaken()) {
+                  ids.forEach(function(id) { state.taken.add(id); });
+                  queueMicrotask(function() { state.set(state.list.slice()); });
+                }
+              }
+            }, {canRepeat: {get: function() { return !!act(''); }}, takenOver: {get: isTaken}}));""")
+    private static native void addItem(JSObject state, JSObject work, JSObject ids, String reason, JSObject target,
+            JSObject users, Action act);
 
     @JSBody(params = {"state", "listener"}, script = """
             var own = function(list) { listener(list); };
-            state.keeps = true;
             state.tell(own);
             state.watchers.add(own);
             return function() { state.watchers.delete(own); };""")
     private static native JSObject watch(JSObject state, JSObject listener);
 
-    @JSBody(params = "state", script = "state.set([]);")
-    private static native void clear(JSObject state);
+    @JSBody(params = {"listener", "work"}, script = "try { listener(work); } catch (error) { console.error(error); }")
+    private static native void tell(JSObject listener, @Nullable JSObject work);
+
+    @JSBody(params = {"list", "work"}, script = "list.push(work);")
+    private static native void push(JSObject list, JSObject work);
+
+    @JSBody(params = {"state", "list"}, script = "state.set(list);")
+    private static native void set(JSObject state, JSObject list);
 }

@@ -89,12 +89,6 @@ final class UnsentWork {
         }
     }
 
-    /** Makes returned work arrive at its listeners. */
-    void followReturned() {
-        JsStore store = document.store;
-        listeners.returned.follow(store == null ? container : store.container(), document::sibling);
-    }
-
     /** Discards the work in the store, or the pending edits of a locked document without one. */
     void discard(Outcome<Boolean> done) {
         if (document.store == null && container.locked()) {
@@ -102,7 +96,6 @@ final class UnsentWork {
             done.succeeded(true);
         } else {
             JsStore.require(document.store).discardPending(done);
-            listeners.returned.clear();
         }
     }
 }

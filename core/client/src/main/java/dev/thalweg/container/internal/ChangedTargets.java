@@ -6,6 +6,7 @@ import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +35,7 @@ final class ChangedTargets implements LateCheck.Missed {
     }
 
     /** Returns why some batches of the previous container must not be sent in the next one. */
-    Map<PendingBatch, String> find(List<PendingBatch> batches, ContainerRuntime next) {
+    Map<PendingBatch, Rejection> find(List<PendingBatch> batches, ContainerRuntime next) {
         edited.clear();
         Map<Channel, List<Effects.Of>> earlier = new LinkedHashMap<>();
         List<Runnable> later = new ArrayList<>();
@@ -66,11 +67,11 @@ final class ChangedTargets implements LateCheck.Missed {
         earlier.forEach(LateEdits::describe);
         later.forEach(Runnable::run);
         previous.submissions.returns.deletions.renew();
-        Map<PendingBatch, String> reasons = new HashMap<>();
+        Map<PendingBatch, Rejection> reasons = new HashMap<>();
         checks.forEach((check, batch) -> {
             String code = LateEdits.code(batch) != null ? LateEdits.code(batch) : check.code();
             if (code != null) {
-                reasons.put(batch, LateCheck.reason(code));
+                reasons.put(batch, ReturnReasons.late(code));
             }
         });
         return reasons;

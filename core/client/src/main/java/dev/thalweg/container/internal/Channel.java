@@ -405,6 +405,10 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
         EditMarks marks = kept != null ? kept
                 : new EditMarks(late.marks(this, operation, ChannelDriver.marks(object)));
         kept = null;
+        if (marks.id.isEmpty()) {
+            marks.id = container.submissions.ids.next();
+            marks.secret = container.submissions.ids.secret;
+        }
         add(new PendingOp.Edit(this, operation, envelope(marked), undoes, false, marks));
     }
 
@@ -580,7 +584,7 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
             }
             String refusal = kernel == null ? null : kernel.takeRefusal(edit.operation());
             if (refusal != null) {
-                container.submissions.refuse(PendingOp.unsent(edit, refusal));
+                container.submissions.refuse(UnsentEdits.of(edit, ReturnReasons.of(refusal, "reasonMisfit", null)));
             }
         } catch (RuntimeException e) {
             quarantine(container.sequenceNumber(), new ProtocolException("an edit cannot be resubmitted: " + e));
@@ -602,8 +606,9 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
     }
 
     /** Gives the contents that are submitted next the marks of their stored envelope, or else that envelope itself. */
-    public void reuse(JsonValue contents, String text) {
-        kept = EditMarks.in(text);
+    public void reuse(JsonValue contents, StoredOperation stored) {
+        String text = stored.text;
+        kept = stored.marks();
         if (kept.late() != null) {
             container.submissions.late.restored();
         }

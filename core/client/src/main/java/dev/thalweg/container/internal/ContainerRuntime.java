@@ -18,6 +18,7 @@ import dev.thalweg.container.SummaryPolicy;
 import dev.thalweg.container.SummaryReport;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoreHooks;
+import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.container.internal.summary.Election;
 import dev.thalweg.container.internal.summary.ObservedContainer;
 import dev.thalweg.container.internal.summary.Summarizer;
@@ -270,7 +271,7 @@ public final class ContainerRuntime implements Container {
         if (start != null) {
             start.run();
         } else if (!draft) {
-            submissions.returns.returnPending("The document had to be loaded again before this edit was saved");
+            submissions.returns.returnPending(ReturnReasons.OUTDATED);
         }
         return start != null;
     }
@@ -278,7 +279,7 @@ public final class ContainerRuntime implements Container {
     @Override
     public List<UnsentEdit> unsentEdits() {
         List<UnsentEdit> edits = new ArrayList<>(submissions.refused);
-        edits.addAll(submissions.returns.pendingEdits("not acknowledged"));
+        edits.addAll(submissions.returns.pendingEdits(ReturnReasons.PENDING));
         return edits;
     }
 
@@ -299,11 +300,19 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void onReturnedWork(Listener<? super ReturnedWork<Container>> listener) {
-        if (store == null || !isStored()) {
-            UnstoredReturns.of(this).returned.listen(listener);
-        } else {
-            store.onReturnedWork(listener);
-        }
+        returned().listen(listener);
+    }
+
+    @Override
+    public Subscription watchReturnedWork(Listener<? super List<ReturnedWork<Container>>> listener) {
+        return returned().watch(listener);
+    }
+
+    private ReturnedStates returned() {
+        ReturnedStates list = submissions.returns.list;
+        // A container that only shows a stored state has no work.
+        return list != null ? list
+                : isStored() ? new ReturnedStates(this, new StoredCopy()) : UnstoredReturns.of(this).returned;
     }
 
     /** Lets the work for {@link #onReturnedWork} wait for its listener, unless this is a draft. */

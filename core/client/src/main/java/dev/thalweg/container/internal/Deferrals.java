@@ -50,7 +50,7 @@ final class Deferrals {
         List<UnsentEdit> edits = new ArrayList<>();
         for (PendingOp operation : first.operations) {
             if (!operation.automatic()) {
-                edits.add(PendingOp.unsent(operation, text));
+                edits.add(UnsentEdits.of(operation, Rejection.of(text)));
             }
         }
         tell(new DeferredEdit(text, attempts, edits, () -> container.services.timers().schedule(0, () -> discard(id))));

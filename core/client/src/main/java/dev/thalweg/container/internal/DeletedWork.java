@@ -2,6 +2,7 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChannelOperation;
@@ -10,7 +11,6 @@ import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -200,8 +200,17 @@ public final class DeletedWork {
         for (Channel channel : channels) {
             DeletingKernel kernel = before.containsKey(channel) ? ChannelDriver.deleting(channel.object()) : null;
             if (kernel != null) {
-                kernel.findDeleted(container.sequenceNumber(), pending(channel),
-                        (operation, missing) -> found(channel, operation, missing, before));
+                List<PendingOp.Edit> edits = pending(channel);
+                List<ChannelOperation> operations = new ArrayList<>();
+                edits.forEach(edit -> operations.add(edit.operation()));
+                int[] next = {0};
+                kernel.findDeleted(container.sequenceNumber(), operations, (operation, missing) -> {
+                    // Most kernels find them in their order. Two operations can be equal.
+                    while (operations.get(next[0]) != operation) {
+                        next[0] = (next[0] + 1) % operations.size();
+                    }
+                    found(edits.get(next[0]), missing, before);
+                });
             }
         }
         if (editsBehindHandles()) {
@@ -221,9 +230,9 @@ public final class DeletedWork {
         renew();
         for (Channel channel : withTargets(erased)) {
             if (channel.pendingCount() > 0 && isDetached(channel) && !returns.has(channel)) {
-                for (ChannelOperation operation : pending(channel)) {
-                    if (!operation.automatic()) {
-                        found(channel, operation, () -> isDetached(channel), before);
+                for (PendingOp.Edit edit : pending(channel)) {
+                    if (!edit.automatic()) {
+                        found(edit, () -> isDetached(channel), before);
                     }
                 }
                 returns.complete(channel);
@@ -231,17 +240,20 @@ public final class DeletedWork {
         }
     }
 
-    private void found(Channel channel, ChannelOperation operation, BooleanSupplier missing,
-            Map<Channel, EarlierView> before) {
-        returns.deleted(new UnsentEdit(channel.path(), operation.toJson(), Reasons.placeDeleted()),
-                () -> !withdrawn.contains(operation) && missing.getAsBoolean(), before);
+    private void found(PendingOp.Edit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {
+        UnsentEdit unsent = UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED);
+        JsonValue user = container.submissions.late.received.sender;
+        List<EditPlace> places = new ArrayList<>();
+        unsent.places().forEach(place -> places.add(UnsentEdits.meeting(place, user == null ? null : Set.of(user))));
+        returns.deleted(UnsentEdits.with(unsent, places, unsent.labels()),
+                () -> !withdrawn.contains(edit.operation()) && missing.getAsBoolean(), before);
     }
 
-    private List<ChannelOperation> pending(Channel channel) {
-        List<ChannelOperation> pending = new ArrayList<>();
+    private List<PendingOp.Edit> pending(Channel channel) {
+        List<PendingOp.Edit> pending = new ArrayList<>();
         container.submissions.forEach(operation -> {
             if (operation instanceof PendingOp.Edit edit && edit.owner() == channel) {
-                pending.add(edit.operation());
+                pending.add(edit);
             }
         });
         return pending;

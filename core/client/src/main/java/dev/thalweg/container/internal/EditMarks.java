@@ -1,11 +1,15 @@
 package dev.thalweg.container.internal;
 
+import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageBody;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link Marks} of a pending edit, which all its resubmissions share. They are the last member of its envelope. */
@@ -13,6 +17,15 @@ public final class EditMarks {
     private static final String MEMBER = ",\"marks\":";
 
     JsonObject value;
+    /** See {@link EditIds}. Neither this nor the following is sent. */
+    String id = "";
+    boolean secret;
+    /** If the edit is late: those whose work it has met, by the {@linkplain EditPlace#subject subjects} of its places. */
+    @Nullable
+    Map<@Nullable Object, Set<JsonValue>> met;
+    /** See {@link UnsentEdits#note}. */
+    @Nullable
+    List<EditPlace> places;
 
     EditMarks(JsonObject value) {
         this.value = value;

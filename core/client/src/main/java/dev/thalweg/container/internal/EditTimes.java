@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** When a channel and its places were last edited, as far as an operation can have missed that. */
@@ -17,8 +18,14 @@ final class EditTimes {
         /* That of the latest edit of another client than this one. */
         private int otherAt;
         private @Nullable JsonValue value;
+        /* The sequence number of each user's latest edit. The service notes none. */
+        private @Nullable Map<JsonValue, Integer> users;
 
-        void note(OperationContext context) {
+        void note(OperationContext context, @Nullable JsonValue user) {
+            if (user != null) {
+                users = users == null ? new LinkedHashMap<>() : users;
+                users.put(user, context.sequenceNumber());
+            }
             otherAt = byOtherThan(context.clientId());
             clientId = context.clientId();
             sequenceNumber = context.sequenceNumber();
@@ -36,18 +43,31 @@ final class EditTimes {
     private final Map<Object, Latest> places = new LinkedHashMap<>();
 
     /** Notes a write, and forgets those up to a sequence number. */
-    void note(Object place, @Nullable JsonValue value, OperationContext context, int seenByAll) {
+    void note(Object place, @Nullable JsonValue value, OperationContext context, @Nullable JsonValue user,
+            int seenByAll) {
         Iterator<Latest> oldest = places.values().iterator();
         while (oldest.hasNext() && oldest.next().sequenceNumber <= seenByAll) {
             oldest.remove();
         }
         Latest latest = places.remove(place);
         latest = latest == null ? new Latest() : latest;
-        latest.note(context);
+        latest.note(context, user);
         latest.value = value;
         places.put(place, latest);
         if (value != null) {
-            content.note(context);
+            content.note(context, user);
+        }
+    }
+
+    /** Adds those who have written to a place after a sequence number. Null stands for all content. */
+    void addUsers(@Nullable Object place, int seen, Set<JsonValue> found) {
+        Latest latest = place == null ? content : places.get(place);
+        if (latest != null && latest.users != null) {
+            latest.users.forEach((user, at) -> {
+                if (at > seen) {
+                    found.add(user);
+                }
+            });
         }
     }
 

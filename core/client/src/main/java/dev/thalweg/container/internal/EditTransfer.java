@@ -10,6 +10,7 @@ import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -94,13 +95,13 @@ final class EditTransfer implements PendingOp.Owner {
     private void send(ContainerRuntime container, List<PendingBatch> batches) {
         Map<Channel, Boolean> unchanged = new HashMap<>();
         Set<PendingBatch> arrived = arrived(container, batches);
-        Map<PendingBatch, String> late = replacing.recreated ? Map.of() : targets.find(batches, container);
+        Map<PendingBatch, Rejection> late = replacing.recreated ? Map.of() : targets.find(batches, container);
         for (PendingBatch batch : batches) {
             if (arrived.contains(batch)) {
                 batch.remaining().forEach(edit -> skip(container, edit, unchanged));
                 continue;
             }
-            String reason = late.get(batch);
+            Rejection reason = late.get(batch);
             if (reason != null) {
                 batch.remaining().forEach(edit -> giveBack(edit, reason, unchanged));
                 continue;
@@ -151,7 +152,7 @@ final class EditTransfer implements PendingOp.Owner {
     }
 
     /* The positions of the later edits in its channel count it. */
-    private void giveBack(PendingOp operation, String reason, Map<Channel, Boolean> unchanged) {
+    private void giveBack(PendingOp operation, Rejection reason, Map<Channel, Boolean> unchanged) {
         if (operation instanceof PendingOp.Edit edit && ChannelDriver.positional(edit.owner().object()) != null) {
             unchanged.put(edit.owner(), false);
         }
@@ -204,8 +205,12 @@ final class EditTransfer implements PendingOp.Owner {
     }
 
     void refuse(PendingOp edit, String reason) {
+        refuse(edit, ReturnReasons.unsendable(reason));
+    }
+
+    void refuse(PendingOp edit, Rejection reason) {
         refused.add(edit);
-        unsent.add(PendingOp.unsent(edit, reason));
+        unsent.add(UnsentEdits.of(edit, reason));
     }
 
     /* Submits an edit if the document needs it. Returns why that is impossible, or null. */
@@ -235,7 +240,7 @@ final class EditTransfer implements PendingOp.Owner {
             case PendingOp.Alias alias -> null;
             case PendingOp.Allocate ignored -> null;
             case PendingOp.AttachBlob blob -> "the service may have deleted its bytes";
-            case PendingOp.Stored stored -> stored.operation().unsent("").path().isEmpty() ? null
+            case PendingOp.Stored stored -> stored.path().isEmpty() ? null
                     : "it was stored for an earlier state of the document";
             case PendingOp.Repeated again -> submit(container, again.edit(), sent, unchanged);
         };

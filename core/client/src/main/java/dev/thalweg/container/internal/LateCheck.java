@@ -1,12 +1,15 @@
 package dev.thalweg.container.internal;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Decides whether one operation destroys what its author has not seen. Clients and the service use the same rules. */
@@ -16,6 +19,9 @@ public class LateCheck implements Effects {
     static final String MOVE = "late-move";
     static final String WRITE = "late-write";
     static final String COMMENT = "late-comment";
+
+    /** @param place the one that has had its handle */
+    private record Endangered(Channel channel, Object place, @Nullable Object subject) {}
 
     /** What the author of an operation has not seen. */
     public interface Missed {
@@ -38,18 +44,30 @@ public class LateCheck implements Effects {
             return false;
         }
 
+        /**
+         * Adds those who have made the missed edits, as far as they are known.
+         *
+         * @param place one of the channel, null for all its content, or without a channel a subject
+         */
+        default void addUsers(@Nullable Channel channel, @Nullable Object place, Set<JsonValue> users) {}
+
         /** For 0.1.0: returns whether its rules apply, which do not count parents and comments, but each assignment. */
         default boolean byFirstRules() {
             return false;
         }
     }
 
+    /** Unless it is null, it receives those whose work the operation meets, by the nodes and fields that it edits. */
+    @Nullable
+    Map<@Nullable Object, Set<JsonValue>> met;
+
     private final Channel channel;
     private final JsonObject marks;
     private final Missed missed;
     private final Channel edited;
     /* The channels with missed edits to which the operation removes a handle. */
-    private final List<Channel> endangered = new ArrayList<>(0);
+    private final List<Endangered> endangered = new ArrayList<>(0);
+    private @Nullable Object subject;
     private @Nullable String code;
 
     /** @param edited the same channel in the container that shows the operation's effect */
@@ -60,25 +78,18 @@ public class LateCheck implements Effects {
         this.missed = missed;
     }
 
-    /** Returns the text of a rejection for its author. */
-    public static String reason(String code) {
-        if (code.equals(COMMENT)) {
-            return Reasons.placeDeleted();
-        }
-        return code.equals(WRITE) ? "Another user has changed this value in the meantime"
-                : code.equals(MOVE) ? "Another user has moved or removed this element or its destination"
-                        : "Another user has edited what this change would remove";
-    }
-
     /** Returns why the operation must not be stored, or null. Its whole batch must have been applied. */
     public @Nullable String code() {
-        for (Channel each : endangered) {
-            if (code == null && isDetached(each)) {
-                code = REMOVAL;
+        for (Endangered each : endangered) {
+            if (isOpen() && isDetached(each.channel)) {
+                subject = each.subject;
+                destroys(each.channel, null);
+                destroys(channel, each.place);
+                destroys(null, List.of(Marks.ABOUT_TEXT, each.channel.path()));
             }
         }
-        List<String> subject = code == null && isLate() ? Subjects.in(marks) : null;
-        return subject != null && missed.isRemoved(subject) ? COMMENT : code;
+        List<String> about = code == null && isLate() ? Subjects.in(marks) : null;
+        return about != null && missed.isRemoved(about) ? COMMENT : code;
     }
 
     /** Returns whether no handle leads to a channel after the batch. */
@@ -110,6 +121,7 @@ public class LateCheck implements Effects {
     public void writes(Object place, @Nullable JsonValue value) {
         if (marks.has(Marks.FORM) && missed.isChanged(channel, place, value)) {
             code = WRITE;
+            meets(place, place);
         }
     }
 
@@ -119,7 +131,7 @@ public class LateCheck implements Effects {
             for (Channel behind : channel.behindHandles(value)) {
                 if (missed.removes(List.of(Marks.ABOUT_TEXT, behind.path())) || isUnseen(place)
                         || missed.isEdited(behind)) {
-                    endangered.add(behind);
+                    endangered.add(new Endangered(behind, place, subject));
                 }
             }
         }
@@ -128,16 +140,29 @@ public class LateCheck implements Effects {
     @Override
     public void removes(Object place, @Nullable JsonValue value) {
         if (value != null && checksRemovals() && isUnseen(place)) {
-            code = REMOVAL;
+            destroys(channel, place);
         }
         replaces(place, value);
     }
 
     @Override
     public void removesNode(String identifier) {
-        if (missed.removes(List.of(Marks.ABOUT_NODE, identifier)) && checksRemovals()) {
-            code = REMOVAL;
+        List<String> node = List.of(Marks.ABOUT_NODE, identifier);
+        if (missed.removes(node) && checksRemovals()) {
+            destroys(null, node);
         }
+    }
+
+    @Override
+    public void at(Object nodeOrField) {
+        subject = nodeOrField;
+    }
+
+    @Override
+    public void meets(Object nodeOrField, Object place) {
+        // Only the places of a tree have subjects.
+        subject = ChannelDriver.placing(channel.object()) == null ? null : nodeOrField;
+        addUsers(channel, place);
     }
 
     @Override
@@ -151,6 +176,22 @@ public class LateCheck implements Effects {
     }
 
     private boolean checksRemovals() {
-        return code == null && isLate() && !marks.has(Marks.REPEATED);
+        return isOpen() && isLate() && !marks.has(Marks.REPEATED);
+    }
+
+    /* The service needs only the first reason. */
+    private boolean isOpen() {
+        return code == null || met != null;
+    }
+
+    private void destroys(@Nullable Channel where, @Nullable Object place) {
+        code = code == null ? REMOVAL : code;
+        addUsers(where, place);
+    }
+
+    private void addUsers(@Nullable Channel where, @Nullable Object place) {
+        if (met != null) {
+            missed.addUsers(where, place, met.computeIfAbsent(subject, absent -> new LinkedHashSet<>()));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.container.internal;
 
+import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Quorum;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
@@ -10,8 +11,8 @@ import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +41,8 @@ public final class LateEdits {
     private final ContainerRuntime container;
     /* The channels and targets of the returned removals that have not been repeated on this connection. */
     private final Set<List<Object>> released = new HashSet<>();
+    /* Whether an item of returned work is being repeated, whose removals count as released. */
+    private boolean releasing;
     private boolean marked;
     /* Whether an edit has repeated one of them. */
     private boolean repeated;
@@ -70,14 +73,24 @@ public final class LateEdits {
             // A reply to a thread whose row is gone already is not late.
             return received.subjects.exists(subject) ? marks : JsonObject.EMPTY;
         }
-        List<List<Object>> targets = released.isEmpty() ? List.of() : targets(channel, operation);
-        boolean repeats = !targets.isEmpty() && released.containsAll(targets);
+        List<List<Object>> targets = released.isEmpty() && !releasing ? List.of() : targets(channel, operation);
+        boolean repeats = !targets.isEmpty() && (releasing || released.containsAll(targets));
         targets.forEach(released::remove);
         if (!repeats) {
             return marks;
         }
         repeated = true;
         return marks.with(Marks.REPEATED, JsonValue.of(true));
+    }
+
+    /** Runs edits that repeat returned work. With {@code removal} and a connection, their removals are not checked again. */
+    void repeating(boolean removal, Runnable edits) {
+        releasing = removal && container.connectionState() == ConnectionState.CONNECTED;
+        try {
+            edits.run();
+        } finally {
+            releasing = false;
+        }
     }
 
     /** Called when a connection has ended. A repetition cannot have seen what is saved while its author is away. */
@@ -152,7 +165,7 @@ public final class LateEdits {
             }
         });
         submissions.returns.deletions.withdrawing(moves);
-        Withdrawing.run(container, new Rejection(LateCheck.reason(code), null, code), 0);
+        Withdrawing.run(container, ReturnReasons.late(code), 0);
         return true;
     }
 
@@ -204,6 +217,7 @@ public final class LateEdits {
                 if (edit != null && channel != null && channel.removing() != null
                         && !ChannelDriver.isRepaired(channel.object(), edit.operation())) {
                     LateCheck check = new LateCheck(channel, edit.marks().value, missed, edit.owner());
+                    check.met = new HashMap<>();
                     checks.put(edit.marks(), check);
                     channels.computeIfAbsent(channel, absent -> new ArrayList<>())
                             .add(new Effects.Of(edit.operation(), check));
@@ -218,6 +232,7 @@ public final class LateEdits {
             String code = entry.getValue().code();
             if (code != null) {
                 entry.getKey().value = entry.getKey().value.with(Marks.LATE, JsonValue.of(code));
+                entry.getKey().met = entry.getValue().met;
                 found = true;
             }
         }

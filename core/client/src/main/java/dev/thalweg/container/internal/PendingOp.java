@@ -1,10 +1,8 @@
 package dev.thalweg.container.internal;
 
-import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.OperationContext;
-import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -117,18 +115,17 @@ public sealed interface PendingOp {
         }
     }
 
-    /** Describes an edit that was not added to the document. */
-    static UnsentEdit unsent(PendingOp edit, String reason) {
-        return switch (edit) {
-            case Edit change -> new UnsentEdit(change.owner().path(), change.operation().toJson(), reason);
-            case Attach attach -> new UnsentEdit(attach.channel().path(), JsonNull.NULL, reason);
-            case AttachStore attach -> new UnsentEdit("/" + attach.store().id(), JsonNull.NULL, reason);
-            case Alias alias -> new UnsentEdit("/" + alias.storeId(), JsonNull.NULL, reason);
-            case Allocate ignored -> new UnsentEdit("/", JsonNull.NULL, reason);
-            case AttachBlob blob ->
-                    new UnsentEdit(Handle.blob(blob.localId()).path(), JsonNull.NULL, reason);
-            case Stored stored -> stored.operation().unsent(reason);
-            case Repeated repeated -> unsent(repeated.edit(), reason);
+    /** Returns the path of what it edits or creates. */
+    default String path() {
+        return switch (this) {
+            case Edit change -> change.owner().path();
+            case Attach attach -> attach.channel().path();
+            case AttachStore attach -> "/" + attach.store().id();
+            case Alias alias -> "/" + alias.storeId();
+            case Allocate ignored -> "/";
+            case AttachBlob blob -> Handle.blob(blob.localId()).path();
+            case Stored stored -> stored.operation().path();
+            case Repeated repeated -> repeated.edit().path();
         };
     }
 }

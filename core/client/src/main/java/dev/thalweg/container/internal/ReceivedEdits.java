@@ -1,17 +1,23 @@
 package dev.thalweg.container.internal;
 
+import dev.thalweg.container.Quorum;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Notes where other clients edit, for the operations that have missed that. */
 public final class ReceivedEdits {
     /** The marks of the operation that is being applied. */
     JsonObject marks = JsonObject.EMPTY;
+
+    /** The user of the latest operation that has arrived while edits were pending, as returned work names them; or null. */
+    @Nullable
+    JsonValue sender;
 
     final Subjects subjects;
 
@@ -63,7 +69,9 @@ public final class ReceivedEdits {
             channel.edits = null;
             return null;
         }
-        any.note(context);
+        any.note(context, null);
+        JsonValue user = ofService ? null : userOf(context.clientId());
+        sender = user;
         LateEdits late = container.submissions.late;
         if (!ofService && !late.counts(marks, context)) {
             return null;
@@ -73,23 +81,42 @@ public final class ReceivedEdits {
         if (channel.removing() == null) {
             // The removals of sets do not count.
             if (!StoredOperation.string(contents, "type").equals("remove")) {
-                times.content.note(context);
+                times.content.note(context, user);
             }
             return null;
         }
         int seenByAll = ofService ? context.minimumSequenceNumber() : late.seen;
-        subjects.received(marks, context, seenByAll);
+        subjects.received(marks, context, user, seenByAll);
         LateCheck check = new LateCheck(channel, marks, missed, channel) {
             @Override
             public void writes(Object place, @Nullable JsonValue value) {
                 super.writes(place, value);
-                times.note(place, value, context, seenByAll);
+                times.note(place, value, context, user, seenByAll);
+            }
+
+            @Override
+            public void detaches(Object node) {
+                if (user != null) {
+                    times.note(node, null, context, user, seenByAll);
+                }
             }
         };
         if (missed.any()) {
             checks.add(check);
         }
         return check;
+    }
+
+    /* Later, the client may have left. */
+    private @Nullable JsonValue userOf(String clientId) {
+        Quorum.Member member = container.quorum.member(clientId);
+        if (member == null || member.client().userId().isEmpty()) {
+            return null;
+        }
+        JsonValue id = JsonValue.of(member.client().userId());
+        JsonObject user = JsonObject.of("id", id, "name",
+                JsonValue.of(StoredOperation.string(member.client().user(), "name")));
+        return id.equals(container.user().get("id")) ? user.with("self", JsonValue.of(true)) : user;
     }
 
     private final class Since implements LateCheck.Missed {
@@ -103,6 +130,14 @@ public final class ReceivedEdits {
             this.clientId = clientId;
             this.seen = seen;
             this.unknown = unknown;
+        }
+
+        @Override
+        public void addUsers(@Nullable Channel channel, @Nullable Object place, Set<JsonValue> users) {
+            EditTimes times = channel == null ? subjects.times : channel.edits;
+            if (times != null) {
+                times.addUsers(place, seen, users);
+            }
         }
 
         @Override

@@ -13,7 +13,6 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -207,14 +206,18 @@ final class Replacing {
         if (recreated || restored) {
             container.cause = recreated ? Replacement.Cause.RECREATED : Replacement.Cause.RESTORED;
             reason = recreated ? EditTransfer.DELETED : "the service has lost edits that it had acknowledged";
-            transfer.unsent.add(0, new UnsentEdit("/", JsonNull.NULL, reason));
+            transfer.unsent.add(0,
+                    UnsentEdits.of("/", JsonNull.NULL, ReturnReasons.of(reason, "reasonOutdated", null)));
         }
         container.submissions.returns.end();
         container.submissions.returns.keeper = null;
+        container.submissions.ids.count += previous.submissions.ids.count;
         // Neither container has received a message about such a deletion.
+        Set<String> ids = new HashSet<>();
+        returned.forEach(edit -> ids.add(edit.id()));
         for (PendingOp.Edit edit : previous.submissions.returns.deletions.missingIn(container, transfer.repeated)) {
-            if (!returned.contains(PendingOp.unsent(edit, Reasons.placeDeleted()))) {
-                transfer.refuse(edit, Reasons.placeDeleted());
+            if (!ids.contains(edit.marks().id)) {
+                transfer.refuse(edit, ReturnReasons.PLACE_DELETED);
             }
         }
         transfer.unsent.addAll(container.submissions.refused);

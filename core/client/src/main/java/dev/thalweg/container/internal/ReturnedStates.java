@@ -5,40 +5,108 @@ import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
-import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.platform.Subscription;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The returned work of a document without a store. It waits for a listener. Containers that replace each other share it. */
+/**
+ * The list of a document's returned work, whether a store, a tab or only this program keeps it. All listeners are views of it.
+ * Containers that replace each other share it.
+ */
 public final class ReturnedStates {
-    /** How many states wait for the first listener. Each has a copy of the document. */
+    /** How many states wait for the first listener without a store. Each has a copy of the document. */
     private static final int MAX_WAITING = 20;
 
-    /** Oldest first, including the one that still collects its edits. */
-    public final List<StoredCopy> states = new ArrayList<>();
     /** Is run after each change. If it is set, a state that the listener has received stays until it is dismissed. */
     public @Nullable Runnable keeping;
+    /** Returns the closed container of a state, or else the one in which it has returned. */
+    public BiFunction<StoredCopy, ContainerRuntime, Container> documents = ReturnedStates::replay;
+    /** Receives the work for which the application has neither a listener nor a watcher. */
+    public @Nullable Listener<? super ReturnedWork<Container>> fallback;
 
-    /* Tasks that pass the complete states to the listener. */
-    private final List<Runnable> waiting = new ArrayList<>();
+    private final StoredCopy holder;
+    private final Map<StoredCopy, ReturnedPiece> pieces = new HashMap<>();
+    private final Listeners<List<ReturnedWork<Container>>> watchers = new Listeners<>();
+    private final LaterValues laterValues = new LaterValues();
+    private ContainerRuntime container;
     private @Nullable Listener<? super ReturnedWork<Container>> listener;
+    private boolean watched;
+    /* What the watchers have received last, and whether they are receiving it. */
+    private List<ReturnedWork<Container>> listed = List.of();
+    private boolean telling;
     private @Nullable Failure unreceived;
 
+    /** @param holder has the states, also those that a store adds to it */
+    public ReturnedStates(ContainerRuntime container, StoredCopy holder) {
+        this.container = container;
+        this.holder = holder;
+        container.submissions.returns.list = this;
+    }
+
+    /** Returns all states, oldest first, including the one that still collects its edits. */
+    public List<StoredCopy> states() {
+        return holder.returned;
+    }
+
+    ContainerRuntime container() {
+        return container;
+    }
+
+    /** Called with a container that replaces the present one. */
+    public void continueIn(ContainerRuntime next) {
+        container = next;
+        next.submissions.returns.list = this;
+    }
+
+    /** Called when the document was loaded from the service again, because that may have erased or replaced a user. */
+    public void forgetUsers() {
+        for (StoredCopy state : states()) {
+            List<UnsentEdit> edits = new ArrayList<>();
+            state.unsent.forEach(edit -> edits.add(
+                    UnsentEdits.with(edit, UnsentEdits.without(edit.places(), UnsentEdits.USERS, false),
+                            edit.labels())));
+            state.unsent = edits;
+        }
+        deliverSoon();
+    }
+
+    /** Sets the only listener. It also receives what a store has given to the previous one. */
     void listen(Listener<? super ReturnedWork<Container>> next) {
         listener = next;
+        listening(container.isStored());
+    }
+
+    Subscription watch(Listener<? super List<ReturnedWork<Container>>> watcher) {
+        watched = true;
+        listening(false);
+        tell(watcher, listed);
+        return watchers.add(all -> tell(watcher, all));
+    }
+
+    /** Called when somebody receives the work. With {@code again}, that includes what was received before. */
+    public void listening(boolean again) {
+        pieces.values().forEach(piece -> piece.told &= !again);
+        holder.listening = true;
         unreceived = null;
         deliver();
-        changed();
+        if (!states().isEmpty()) {
+            changed();
+        }
     }
 
     public boolean hasListener() {
-        return listener != null;
+        return listener != null || watched;
     }
 
-    /** Returns why an edit is missing of which only the listener could tell, once. */
+    /** Returns why an edit is missing of which only a listener could tell, once. */
     @Nullable
     Failure takeUnreceived() {
         Failure failure = unreceived;
@@ -47,74 +115,126 @@ public final class ReturnedStates {
     }
 
     public void began(StoredCopy state) {
-        states.add(state);
+        holder.addReturned(state);
         changed();
     }
 
-    /** Offers a state of a container whose edits are complete. */
-    void ended(ContainerRuntime container, StoredCopy state) {
+    /** Offers a state of a container without a store, whose edits are complete. */
+    void ended(ContainerRuntime origin, StoredCopy state) {
         for (UnsentEdit edit : state.unsent) {
-            if (listener == null && edit.reason().equals(Reasons.placeDeleted())) {
+            if (!hasListener() && ReturnReasons.is(ReturnReasons.PLACE_DELETED, edit)) {
                 unreceived = Failure.permanent(409, "the edit had no effect: " + edit.reason());
             }
         }
-        offer(container, state);
+        offer(origin, state);
     }
 
     /** Does the same without a failure for {@link #takeUnreceived}. */
-    public void offer(ContainerRuntime container, StoredCopy state) {
-        states.remove(state);
+    public void offer(ContainerRuntime origin, StoredCopy state) {
+        holder.removeReturned(state);
         if (!state.unsent.isEmpty()) {
-            states.add(state);
-            waiting.add(() -> tell(container, state));
-            if (listener == null && waiting.size() > MAX_WAITING) {
-                waiting.remove(0);
-                states.remove(0);
+            holder.addReturned(state);
+            pieces.put(state, new ReturnedPiece(this, state, origin));
+            if (!hasListener() && pieces.size() > MAX_WAITING) {
+                remove(states().get(0));
             }
-            // A run can end in the middle of a withdrawal, when the listener must not edit.
-            container.services.timers().schedule(0, this::deliver);
+        }
+        deliverSoon();
+    }
+
+    /** Called before an edit is acknowledged. */
+    void saving(PendingOp.Edit edit) {
+        if (laterValues.settle(states(), edit, container.submissions.ids)) {
+            deliverSoon();
+        }
+    }
+
+    /** Gives a state other edits. A page may dismiss many items in one turn. */
+    void replace(StoredCopy state, List<UnsentEdit> edits) {
+        state.unsent = edits;
+        if (edits.isEmpty()) {
+            remove(state);
         }
         changed();
+        container.services.timers().afterTurn(this::deliver);
     }
 
-    private void deliver() {
-        while (listener != null && !waiting.isEmpty()) {
-            waiting.remove(0).run();
+    void dismiss(StoredCopy state) {
+        if (states().contains(state)) {
+            remove(state);
+            changed();
+            deliver();
         }
     }
 
-    private void tell(ContainerRuntime container, StoredCopy state) {
-        Listener<? super ReturnedWork<Container>> told = listener;
-        if (keeping == null) {
-            states.remove(state);
+    private void remove(StoredCopy state) {
+        holder.removeReturned(state);
+        pieces.remove(state);
+    }
+
+    /* A run can end in the middle of a withdrawal, when a listener must not edit. */
+    private void deliverSoon() {
+        changed();
+        container.services.timers().schedule(0, this::deliver);
+    }
+
+    /** Passes the complete states to the watchers, and the new ones to the listener. */
+    public void deliver() {
+        Listener<? super ReturnedWork<Container>> receiver = hasListener() ? listener : fallback;
+        if (receiver == null && !watched) {
+            return;
         }
-        try {
-            if (told != null) {
-                told.on(new ReturnedWork<>(Returns.document(replay(container, state), container, List.of()),
-                        state.unsent, () -> dismiss(state)));
+        List<ReturnedWork<Container>> all = new ArrayList<>();
+        List<ReturnedWork<Container>> fresh = new ArrayList<>();
+        for (StoredCopy state : states()) {
+            if (!container.submissions.returns.isOpen(state)) {
+                ReturnedPiece piece = pieces.computeIfAbsent(state,
+                        absent -> new ReturnedPiece(this, state, container));
+                ReturnedWork<Container> work = piece.work();
+                if (!piece.told && receiver != null) {
+                    piece.told = true;
+                    fresh.add(work);
+                }
+                if (work.items().isEmpty() || keeping == null && !watched) {
+                    remove(state);
+                    changed();
+                } else {
+                    all.add(work);
+                }
             }
+        }
+        pieces.keySet().retainAll(states());
+        if (!telling && !all.equals(listed)) {
+            // A watcher can dismiss work. The others then receive both lists in their order.
+            listed = all;
+            telling = true;
+            watchers.tell(List.copyOf(all));
+            telling = false;
+            deliver();
+        }
+        fresh.forEach(work -> tell(Objects.requireNonNull(receiver), work));
+    }
+
+    private <T> void tell(Listener<? super T> receiver, T value) {
+        try {
+            receiver.on(value);
         } catch (Throwable e) {
             container.events.failed(e);
         }
     }
 
-    private void dismiss(StoredCopy state) {
-        if (keeping != null && states.remove(state)) {
-            changed();
-        }
-    }
-
-    private static @Nullable Replay replay(ContainerRuntime container, StoredCopy state) {
+    private static Container replay(StoredCopy state, ContainerRuntime origin) {
         try {
-            return new Replay(container.services.withTypes(container.types), container.documentId(), container.schema,
-                    state.upTo(state.end()));
+            return Returns.document(new Replay(origin.services.withTypes(origin.types), origin.documentId(),
+                    origin.schema, state.upTo(state.end())), origin, List.of());
         } catch (ProtocolException e) {
             // It has no summary.
-            return null;
+            return origin;
         }
     }
 
     private void changed() {
+        holder.unsentReplacements++;
         if (keeping != null) {
             keeping.run();
         }

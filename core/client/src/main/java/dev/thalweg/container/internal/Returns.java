@@ -5,7 +5,7 @@ import dev.thalweg.container.internal.device.StoredBlobs;
 import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonNull;
-import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,6 +89,9 @@ public final class Returns {
         }
 
         void add(UnsentEdit edit, BooleanSupplier test) {
+            if (edit.labels().has(UnsentEdits.SECRET)) {
+                state.forgetDocument();
+            }
             state.unsent.add(edit);
             missing.add(test);
         }
@@ -102,7 +105,7 @@ public final class Returns {
                 List<UnsentEdit> edits = new ArrayList<>();
                 for (PendingOp operation : batch.operations) {
                     if (!operation.automatic()) {
-                        edits.add(PendingOp.unsent(operation, ""));
+                        edits.add(UnsentEdits.of(operation, ""));
                     }
                 }
                 typed.put(batch.batchId, edits);
@@ -111,6 +114,9 @@ public final class Returns {
     }
 
     public @Nullable Keeper keeper;
+    /** The work that has returned so far, if an application can ask for it. */
+    @Nullable
+    ReturnedStates list;
     public final DeletedWork deletions;
     private final ContainerRuntime container;
     private @Nullable Run run;
@@ -147,6 +153,7 @@ public final class Returns {
                     prepared.noteTyped(part);
                 }
             }
+            container.submissions.pending.forEach(operation -> UnsentEdits.note(operation, true));
         }
     }
 
@@ -170,7 +177,12 @@ public final class Returns {
                 List<UnsentEdit> edits = typed != null && typed.size() == batch.edits.size() ? typed : batch.edits;
                 for (int i = 0; i < edits.size(); i++) {
                     UnsentEdit edit = edits.get(i);
-                    present.add(new UnsentEdit(edit.path(), edit.operation(), batch.edits.get(i).reason()), () -> true);
+                    UnsentEdit withdrawn = batch.edits.get(i);
+                    // Only the withdrawn edit of a tree has the users whose work it has met.
+                    present.add(new UnsentEdit(edit.path(), edit.operation(), withdrawn.reason(),
+                            (withdrawn.code() != null && withdrawn.code().startsWith("late-") ? withdrawn : edit)
+                                    .places(),
+                            withdrawn.labels()), () -> true);
                 }
             }
             if (first) {
@@ -195,7 +207,7 @@ public final class Returns {
     }
 
     /** Returns all pending edits to the application, because the container is about to close and nothing replaces it. */
-    void returnPending(String reason) {
+    void returnPending(Rejection reason) {
         end();
         StoredCopy state = StoredCopy.of(pendingEdits(reason));
         if (keeper != null && !state.unsent.isEmpty()) {
@@ -206,10 +218,14 @@ public final class Returns {
 
     /** Lists the pending edits of the application. */
     public List<UnsentEdit> pendingEdits(String reason) {
+        return pendingEdits(ReturnReasons.unsendable(reason));
+    }
+
+    List<UnsentEdit> pendingEdits(Rejection reason) {
         List<UnsentEdit> edits = new ArrayList<>();
         container.submissions.forEach(edit -> {
             if (!edit.automatic()) {
-                edits.add(PendingOp.unsent(edit, reason));
+                edits.add(UnsentEdits.of(edit, reason));
             }
         });
         return edits;
@@ -287,9 +303,9 @@ public final class Returns {
     private void returnUnplaced(List<PendingOp.Edit> saved, List<PendingOp> edits, StoredCopy state) {
         Keeper keeping = keeper;
         state.unsent = new ArrayList<>();
-        saved.forEach(edit -> state.unsent.add(PendingOp.unsent(edit, Reasons.placeDeleted())));
-        deletions.select(edits, false).forEach(edit -> state.unsent.add(
-                PendingOp.unsent(edit, Reasons.placeDeleted())));
+        saved.forEach(edit -> state.unsent.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
+        deletions.select(edits, false)
+                .forEach(edit -> state.unsent.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
         if (keeping != null && !state.unsent.isEmpty()) {
             keeping.began(state);
             keeping.ended(state);
@@ -299,7 +315,8 @@ public final class Returns {
     /** Reports that an edit in a channel may not have had its intended effect. */
     void warn(Channel channel, String reason) {
         if (watches()) {
-            deleted(new UnsentEdit(channel.path(), JsonNull.NULL, reason), () -> true, present(channel));
+            deleted(UnsentEdits.of(channel.path(), JsonNull.NULL, ReturnReasons.of(reason, "reasonConflict", null)),
+                    () -> true, present(channel));
             endIfDecided();
         }
     }
@@ -314,8 +331,11 @@ public final class Returns {
         return views;
     }
 
-    /** Called when an operation of this client has been sequenced. */
-    void acknowledged() {
+    /** Called when an operation of this client has been sequenced, before its channel learns that. */
+    void acknowledging(PendingOp operation) {
+        if (list != null && operation instanceof PendingOp.Edit edit) {
+            list.saving(edit);
+        }
         if (run != null) {
             run.acknowledged = true;
         }
@@ -353,8 +373,27 @@ public final class Returns {
                             : null;
                     end();
                     prepared = later;
+                    deliver();
                 }
             });
+        }
+    }
+
+    /** Runs a task when the application has received the work that has returned so far. */
+    void whenListed(Runnable task) {
+        if (list == null || list.states().isEmpty()) {
+            task.run();
+        } else {
+            container.inbound.afterMessage(() -> {
+                deliver();
+                task.run();
+            });
+        }
+    }
+
+    private void deliver() {
+        if (list != null) {
+            list.deliver();
         }
     }
 
@@ -367,10 +406,19 @@ public final class Returns {
             return;
         }
         deletions.renew();
+        // An edit can lose its place, and then be withdrawn with its transaction.
+        Set<String> withdrawn = new HashSet<>();
+        for (UnsentEdit edit : ended.state.unsent) {
+            if (edit.labels().has(UnsentEdits.STEP) && !edit.id().isEmpty()) {
+                withdrawn.add(edit.id());
+            }
+        }
         List<UnsentEdit> edits = new ArrayList<>();
         for (int i = 0; i < ended.missing.size(); i++) {
-            if (ended.missing.get(i).getAsBoolean()) {
-                edits.add(ended.state.unsent.get(i));
+            UnsentEdit edit = ended.state.unsent.get(i);
+            if (ended.missing.get(i).getAsBoolean()
+                    && (edit.labels().has(UnsentEdits.STEP) || !withdrawn.contains(edit.id()))) {
+                edits.add(edit);
             }
         }
         ended.state.unsent = edits;

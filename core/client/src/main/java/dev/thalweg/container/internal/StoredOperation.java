@@ -12,6 +12,8 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageBody;
+import dev.thalweg.protocol.internal.Rejection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An operation of a {@link StoredBatch}. */
@@ -37,6 +39,9 @@ public final class StoredOperation {
     public final boolean automatic;
     /** See {@link PendingOp.Edit#undoes}. */
     public final int undoes;
+    /* See EditIds. 0.1.0 has stored neither. */
+    private String id = "";
+    private boolean secret;
 
     public StoredOperation(int kind, String text, @Nullable JsonObject metadata, @Nullable String bytes) {
         this(kind, text, metadata, bytes, false, 0);
@@ -54,10 +59,28 @@ public final class StoredOperation {
     }
 
     public static StoredOperation of(PendingOp operation) {
-        return operation instanceof PendingOp.Stored stored ? stored.operation()
-                : new StoredOperation(isDependent(operation) ? DEPENDENT : REPEATABLE, operation.text(),
-                        operation.metadata(), null, operation.automatic(),
-                        operation instanceof PendingOp.Edit edit ? edit.undoes() : 0);
+        if (operation instanceof PendingOp.Stored stored) {
+            return stored.operation();
+        }
+        StoredOperation stored = new StoredOperation(isDependent(operation) ? DEPENDENT : REPEATABLE, operation.text(),
+                operation.metadata(), null, operation.automatic(),
+                operation instanceof PendingOp.Edit edit ? edit.undoes() : 0);
+        PendingOp.Edit edit = LateEdits.edit(operation);
+        return edit == null ? stored : stored.identified(edit.marks().id, edit.marks().secret);
+    }
+
+    private StoredOperation identified(String editId, boolean withSecret) {
+        id = editId;
+        secret = withSecret;
+        return this;
+    }
+
+    /** Returns the marks of the edit that is restored from it. */
+    EditMarks marks() {
+        EditMarks marks = EditMarks.in(text);
+        marks.id = id;
+        marks.secret = secret;
+        return marks;
     }
 
     public static boolean isDependent(PendingOp operation) {
@@ -68,7 +91,8 @@ public final class StoredOperation {
         JsonObject json = JsonCasts.object(value, "operation");
         return new StoredOperation(json.integer("kind", REPEATABLE, WITHHELD), json.string("contents"),
                 json.optionalObject("metadata"), json.optionalString("bytes"), json.optionalBool("automatic", false),
-                json.optionalInteger("undoes", 0, Integer.MAX_VALUE, 0));
+                json.optionalInteger("undoes", 0, Integer.MAX_VALUE, 0))
+                .identified(string(json, "id"), json.has(UnsentEdits.SECRET));
     }
 
     public void write(JsonWriter writer) {
@@ -85,16 +109,23 @@ public final class StoredOperation {
         if (undoes > 0) {
             writer.name("undoes").number(undoes);
         }
+        if (!id.isEmpty()) {
+            writer.name("id").string(id);
+        }
+        if (secret) {
+            writer.name(UnsentEdits.SECRET).bool(true);
+        }
         writer.endObject();
     }
 
     /** Returns the operation for a state other than the one in which it was made. */
     public StoredOperation withoutState() {
-        return kind == DEPENDENT ? new StoredOperation(WITHHELD, text, metadata, bytes, automatic, 0) : this;
+        return kind == DEPENDENT
+                ? new StoredOperation(WITHHELD, text, metadata, bytes, automatic, 0).identified(id, secret) : this;
     }
 
     StoredOperation undoing(int sequenceNumber) {
-        return new StoredOperation(kind, text, metadata, bytes, automatic, sequenceNumber);
+        return new StoredOperation(kind, text, metadata, bytes, automatic, sequenceNumber).identified(id, secret);
     }
 
     /** Returns the envelope, or an empty object if it is invalid. */
@@ -137,11 +168,19 @@ public final class StoredOperation {
         return member(member(member(member(envelope, "contents"), "contents"), "content"), "contents");
     }
 
+    /** See {@link PendingOp#path}. */
+    String path() {
+        return localId().isEmpty() ? path(envelope()) : Handle.blob(localId()).path();
+    }
+
+    /** Describes it for a reason that only developers read. */
     public UnsentEdit unsent(String reason) {
-        JsonObject envelope = envelope();
-        JsonValue edit = bytes == null ? edit(envelope) : JsonObject.of("bytes", JsonValue.of(bytes));
-        return new UnsentEdit(localId().isEmpty() ? path(envelope) : Handle.blob(localId()).path(),
-                edit == null ? JsonNull.NULL : edit, reason);
+        return unsent(ReturnReasons.unsendable(reason));
+    }
+
+    UnsentEdit unsent(Rejection reason) {
+        JsonValue edit = bytes == null ? edit(envelope()) : JsonObject.of("bytes", JsonValue.of(bytes));
+        return UnsentEdits.of(path(), edit == null ? JsonNull.NULL : edit, reason, List.of(), id, secret);
     }
 
     public static String string(@Nullable JsonValue object, String name) {

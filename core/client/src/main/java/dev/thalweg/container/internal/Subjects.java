@@ -19,8 +19,9 @@ final class Subjects {
     /** What the operations that are being checked remove themselves. */
     final Set<List<String>> removed = new HashSet<>();
 
+    final EditTimes times = new EditTimes();
+
     private final ContainerRuntime container;
-    private final EditTimes times = new EditTimes();
     /* The sequence number at the last search, and the identifiers that it has found if it has looked for one. */
     private int searchedAt = -1;
     private @Nullable Set<String> identifiers;
@@ -36,10 +37,10 @@ final class Subjects {
     }
 
     /** Notes the subject of a received edit. */
-    void received(JsonObject marks, OperationContext context, int seenByAll) {
+    void received(JsonObject marks, OperationContext context, @Nullable JsonValue user, int seenByAll) {
         List<String> subject = in(marks);
         if (subject != null) {
-            times.note(subject, JsonValue.of(true), context, seenByAll);
+            times.note(subject, JsonValue.of(true), context, user, seenByAll);
         }
     }
 

@@ -37,6 +37,7 @@ public final class Submissions implements BatchOrder {
     private final Outbox outbox;
     public final PendingState pending = new PendingState();
     final SendWindow window = new SendWindow(pending);
+    public final EditIds ids = new EditIds();
     final RejectedTyping typing = new RejectedTyping();
     public final Returns returns;
     public final LateEdits late;
@@ -603,8 +604,8 @@ public final class Submissions implements BatchOrder {
 
     /** Acknowledges an operation of a batch. If it has had no effect, it becomes pending again. */
     public void acknowledge(PendingOp operation, PendingBatch batch, OperationContext context) {
+        returns.acknowledging(operation);
         operation.owner().acknowledge(operation, context);
-        returns.acknowledged();
         if (operation instanceof PendingOp.Edit edit) {
             returns.deletions.acknowledged(edit, batch.reference);
         }
@@ -644,7 +645,11 @@ public final class Submissions implements BatchOrder {
             dirty = false;
             window.open();
             typing.reset();
-            container.events.tell(new ContainerEvent.Saved());
+            returns.whenListed(() -> {
+                if (!dirty) {
+                    container.events.tell(new ContainerEvent.Saved());
+                }
+            });
         }
     }
 }

@@ -29,12 +29,13 @@ public final class UnstoredReturns implements Returns.Keeper {
         this.container = container;
         this.returned = returned;
         container.submissions.returns.keeper = this;
+        returned.continueIn(container);
     }
 
     /** Returns the keeper of a container, which collects its returned work from the first call on. */
     public static UnstoredReturns of(ContainerRuntime container) {
         return container.submissions.returns.keeper instanceof UnstoredReturns keeper ? keeper
-                : new UnstoredReturns(container, new ReturnedStates());
+                : new UnstoredReturns(container, new ReturnedStates(container, new StoredCopy()));
     }
 
     @Override
@@ -116,5 +117,6 @@ public final class UnstoredReturns implements Returns.Keeper {
     @Override
     public void continueIn(ContainerRuntime next) {
         var _ = new UnstoredReturns(next, returned);
+        returned.forgetUsers();
     }
 }

@@ -43,8 +43,6 @@ final class Withdrawing {
     /** The number of pending batches above which the shortcuts are taken. */
     static final int MANY = 16;
 
-    private static final String NEEDS = "it needs an edit that was rejected";
-
     /** The pending operations of a channel, and the withdrawal of those from an index on. */
     private static final class Edited {
         final List<ChannelOperation> operations = new ArrayList<>();
@@ -135,7 +133,7 @@ final class Withdrawing {
             if (discarded || rejected || !keep(batch, indexes)) {
                 ids.add(id);
                 int before = edits.size();
-                remove(batch, indexes, rejected && reason != null && late == null ? reason : null);
+                remove(batch, indexes, rejected && late == null ? rejection : null);
                 oldest = oldest < 0 ? batch.number : oldest;
                 if (edits.size() > before) {
                     byBatch.add(new Returns.Withdrawn(batch.batchId, Outbox.part(edits, before, edits.size())));
@@ -205,6 +203,9 @@ final class Withdrawing {
 
     private void note(PendingOp operation) {
         if (operation instanceof PendingOp.Edit edit) {
+            if (stored == null) {
+                UnsentEdits.note(edit, false);
+            }
             channels.computeIfAbsent(edit.owner(), channel -> new Edited()).operations.add(edit.operation());
         }
     }
@@ -353,7 +354,7 @@ final class Withdrawing {
             return false;
         }
         List<String> used = new ArrayList<>();
-        used.add(PendingOp.unsent(operation, "").path());
+        used.add(operation.path());
         // The edit of a tree has copies of removed nodes, which are written anew without the withdrawn edits.
         String copies = operation.owner() instanceof Channel channel && channel.recognizes() ? "refreshers" : null;
         for (Handle handle : EncodedHandles.outside(copies, JsonValue.of(operation.knownText()))) {
@@ -370,14 +371,17 @@ final class Withdrawing {
     }
 
     /* `reason` is null unless the service has rejected the batch. */
-    private void remove(PendingBatch batch, List<Integer> indexes, @Nullable String reason) {
+    private void remove(PendingBatch batch, List<Integer> indexes, @Nullable Rejection reason) {
+        int first = edits.size();
         for (int i = 0; i < indexes.size(); i++) {
             PendingOp operation = batch.operations.get(i);
             String late = LateEdits.code(operation);
-            UnsentEdit unsent = PendingOp.unsent(operation,
-                    reason != null ? reason : late != null ? LateCheck.reason(late) : NEEDS);
             if (!operation.automatic()) {
-                edits.add(unsent);
+                UnsentEdit unsent = UnsentEdits.of(operation,
+                        reason != null ? reason : late != null ? ReturnReasons.late(late) : ReturnReasons.DEPENDENT,
+                        true);
+                edits.add(UnsentEdits.with(unsent, unsent.places(),
+                        unsent.labels().with(UnsentEdits.STEP, JsonValue.of(edits.size() - first))));
             }
             Edited channel = edited(operation);
             if (channel != null && operation.owner() instanceof Channel owner) {
@@ -393,7 +397,7 @@ final class Withdrawing {
                 (operation instanceof PendingOp.Allocate ? allocations : others).add(operation);
                 if (operation instanceof PendingOp.Attach || operation instanceof PendingOp.AttachStore
                         || operation.metadata() != null) {
-                    lostPaths.add(unsent.path());
+                    lostPaths.add(operation.path());
                 }
             }
         }

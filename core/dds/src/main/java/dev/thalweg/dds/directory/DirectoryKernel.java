@@ -134,6 +134,11 @@ final class DirectoryKernel
     }
 
     @Override
+    public boolean fits(DirectoryOperation operation) {
+        return visibleAt(operation.path()) != null;
+    }
+
+    @Override
     public List<DirectoryEvent> local(DirectoryOperation operation) {
         DirectoryNode node = requireVisible(operation);
         pending.addLast(new Pending(operation, node));

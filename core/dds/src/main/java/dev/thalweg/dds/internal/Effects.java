@@ -28,6 +28,15 @@ public interface Effects {
         writes(true, JsonValue.of(true));
     }
 
+    /** The operation takes a node out of its array. That is no write, but tells who has done it. */
+    default void detaches(Object node) {}
+
+    /** The following removals are those of one node, or of the content of one field. */
+    default void at(Object nodeOrField) {}
+
+    /** The step for a node or a field is late because of the last write of a place, or the removal of a node. */
+    default void meets(Object nodeOrField, Object place) {}
+
     /** The operation replaces a plain value. The last write wins, so only the structures behind its handles can be lost. */
     void replaces(Object place, @Nullable JsonValue value);
 

@@ -68,6 +68,11 @@ public interface Kernel<O extends ChannelOperation, E extends ChannelEvent> {
         return operation.repeatable(false) ? operation : null;
     }
 
+    /** Returns whether the place of an operation without positions exists, so that it can be made again. */
+    default boolean fits(O operation) {
+        return true;
+    }
+
     /** Returns the means to remove pending operations that the service has rejected. */
     default Withdrawal<O, E> withdrawal() {
         return new Withdrawal<>(this);

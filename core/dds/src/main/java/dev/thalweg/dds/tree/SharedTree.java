@@ -250,6 +250,11 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         }
 
         @Override
+        public void edit(Listener<Editor> edits) {
+            SharedTree.this.edit(edits);
+        }
+
+        @Override
         public void changing() {
             events.watch();
         }

@@ -409,6 +409,18 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
         });
     }
 
+    @Override
+    public final Subscription watchReturnedWork(Consumer<? super List<ReturnedWork<T>>> listener) {
+        Subscription watching = inspect(() -> watchWork(listener));
+        return () -> platform().execute(watching::cancel);
+    }
+
+    /** Passes the list of returned work to a listener, now and after each change. */
+    Subscription watchWork(Consumer<? super List<ReturnedWork<T>>> listener) {
+        listener.accept(List.of());
+        return () -> {};
+    }
+
     /** Passes returned work to a listener, now and later. */
     void receiveReturnedWork(Consumer<? super ReturnedWork<T>> listener) {}
 

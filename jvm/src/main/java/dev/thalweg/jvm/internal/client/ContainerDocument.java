@@ -221,8 +221,17 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
     @Override
     void receiveReturnedWork(Consumer<? super ReturnedWork<T>> listener) {
         hasReturnedWorkListener = true;
-        container.onReturnedWork(work -> listener.accept(
-                new ReturnedWork<>(type.in(work.document()), work.edits(), () -> platform().execute(work::dismiss))));
+        container.onReturnedWork(work -> listener.accept(forApplication(work)));
+    }
+
+    @Override
+    Subscription watchWork(Consumer<? super List<ReturnedWork<T>>> listener) {
+        hasReturnedWorkListener = true;
+        return container.watchReturnedWork(all -> listener.accept(all.stream().map(this::forApplication).toList()));
+    }
+
+    private ReturnedWork<T> forApplication(ReturnedWork<Container> work) {
+        return ThreadSafeItem.in(work, type.in(work.document()), platform());
     }
 
     @Override

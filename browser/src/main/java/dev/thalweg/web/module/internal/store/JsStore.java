@@ -18,7 +18,6 @@ import dev.thalweg.web.module.internal.JsDraft;
 import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.JsPromises;
-import dev.thalweg.web.module.internal.js.Plain;
 import dev.thalweg.web.module.internal.local.TextStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -263,7 +262,7 @@ public final class JsStore {
 
     public void onUnsentEdit(JSObject listener) {
         JSObject function = Js.function(listener, "listener");
-        stored.onUnsentEdit((edit, outcome) -> deliver(function, Js.out(json(edit)), outcome));
+        stored.onUnsentEdit((edit, outcome) -> deliver(function, Js.out(edit.toJson()), outcome));
     }
 
     public void watchUnsendable(UnsendableWork observer) {
@@ -304,13 +303,8 @@ public final class JsStore {
     /** Returns edits as JavaScript sees them. */
     public static JSObject edits(List<UnsentEdit> unsent) {
         List<JsonValue> edits = new ArrayList<>();
-        unsent.forEach(edit -> edits.add(json(edit)));
+        unsent.forEach(edit -> edits.add(edit.toJson()));
         return Js.array(edits);
-    }
-
-    private static JsonValue json(UnsentEdit edit) {
-        return Plain.object().put("path", edit.path()).put("operation", edit.operation()).put("reason", edit.reason())
-                .build();
     }
 
     private static JSObject localModule() {

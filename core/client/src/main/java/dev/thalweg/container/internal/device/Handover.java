@@ -6,8 +6,8 @@ import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.UnsentWork;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.ReturnedStates;
 import dev.thalweg.container.internal.Returns;
-import dev.thalweg.dds.Listener;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the application the edits of a {@link StoredContainer} that cannot be sent, and the documents that contained
- * them. They stay in the copy until every listener has reported success. Returned work stays until it is dismissed.
+ * them. They stay in the copy until every listener has reported success.
  */
 final class Handover {
     private static final int FORBIDDEN = 403;
@@ -28,9 +28,7 @@ final class Handover {
     private final StoredCopy copy;
     private @Nullable BiConsumer<UnsentEdit, Outcome<Boolean>> editListener;
     private @Nullable BiConsumer<UnsentWork<Container>, Outcome<Boolean>> workListener;
-    private @Nullable Listener<? super ReturnedWork<Container>> returnedListener;
-    /* The returned work that the present listener has received. */
-    private final List<StoredCopy> offered = new ArrayList<>();
+    final ReturnedStates returned;
     private @Nullable UnsendableWork observer;
     /* The edits that it has received last. */
     private List<UnsentEdit> observed = List.of();
@@ -40,9 +38,16 @@ final class Handover {
     /* Why the service no longer lets this user open the document, or null. */
     private @Nullable Failure refusal;
 
-    Handover(StoredContainer owner) {
+    Handover(StoredContainer owner, ContainerRuntime container) {
         this.owner = owner;
         copy = owner.copy;
+        returned = new ReturnedStates(container, copy);
+        returned.documents = (state, origin) -> document(state);
+        returned.keeping = () -> {
+            if (!owner.isReleased()) {
+                owner.writer.changed(true);
+            }
+        };
     }
 
     void onEdit(BiConsumer<UnsentEdit, Outcome<Boolean>> listener) {
@@ -54,16 +59,10 @@ final class Handover {
     void onWork(BiConsumer<UnsentWork<Container>, Outcome<Boolean>> listener) {
         workListener = listener;
         suspended = false;
-        if (returnedListener == null) {
-            listenForReturned();
-        }
+        returned.fallback = work -> call(listener, new UnsentWork<>(work.document(), work.edits()),
+                Outcome.then(Outcome.ignored(), received -> work.dismiss()));
+        returned.listening(!returned.hasListener());
         deliver();
-    }
-
-    void onReturned(Listener<? super ReturnedWork<Container>> listener) {
-        returnedListener = listener;
-        listenForReturned();
-        deliverReturned();
     }
 
     void watch(UnsendableWork next) {
@@ -95,14 +94,6 @@ final class Handover {
         return due;
     }
 
-    private void listenForReturned() {
-        offered.clear();
-        copy.listening = true;
-        if (!copy.returned.isEmpty() && !owner.isReleased()) {
-            owner.writer.changed(true);
-        }
-    }
-
     /** Notes why the container was closed. Only a deleted document and withdrawn access make its edits unsendable. */
     void closed(Failure failure) {
         if (!failure.retryable() && (failure.code() == FORBIDDEN || failure.code() == NOT_FOUND)) {
@@ -120,7 +111,7 @@ final class Handover {
 
     /** Calls the listeners if there is something for them. */
     void deliver() {
-        deliverReturned();
+        returned.deliver();
         tellObserver();
         if (delivering) {
             return;
@@ -156,34 +147,6 @@ final class Handover {
                     received.add(edit);
                     next.succeeded(true);
                 })), done)));
-    }
-
-    private void deliverReturned() {
-        boolean listening = returnedListener != null || workListener != null;
-        for (StoredCopy state : copy.returned) {
-            if (listening && !offered.contains(state) && !owner.container().submissions.returns.isOpen(state)) {
-                offered.add(state);
-                offer(new ReturnedWork<>(document(state), state.unsent, () -> dismiss(state)));
-            }
-        }
-    }
-
-    private void offer(ReturnedWork<Container> work) {
-        Listener<? super ReturnedWork<Container>> listener = returnedListener;
-        if (listener != null) {
-            call((same, _) -> listener.on(same), work, Outcome.ignored());
-        } else {
-            call(workListener, new UnsentWork<>(work.document(), work.edits()),
-                    Outcome.then(Outcome.ignored(), received -> work.dismiss()));
-        }
-    }
-
-    private void dismiss(StoredCopy state) {
-        if (copy.returned.contains(state) && !owner.isReleased()) {
-            offered.remove(state);
-            copy.removeReturned(state);
-            owner.writer.changed(true);
-        }
     }
 
     private void giveUp(String reason) {

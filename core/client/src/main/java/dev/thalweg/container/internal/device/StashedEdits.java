@@ -43,7 +43,7 @@ public final class StashedEdits {
                 if (channel == null || object == null) {
                     return false;
                 }
-                channel.reuse(edit, text);
+                channel.reuse(edit, operation);
                 return restore(object, edit, operation.undoes);
             }
             // The sequence number -1 marks what other clients cannot see yet.

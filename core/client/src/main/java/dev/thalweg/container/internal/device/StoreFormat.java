@@ -4,6 +4,7 @@ import dev.thalweg.bytes.Utf8;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.container.internal.StoredOperation;
+import dev.thalweg.container.internal.UnsentEdits;
 import dev.thalweg.container.internal.summary.SummaryBase;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonArray;
@@ -150,8 +151,7 @@ final class StoreFormat {
     static List<UnsentEdit> edits(JsonValue array) throws ProtocolException {
         List<UnsentEdit> edits = new ArrayList<>();
         for (JsonValue value : JsonCasts.array(array, "unsent").values()) {
-            JsonObject edit = JsonCasts.object(value, "unsent");
-            edits.add(new UnsentEdit(edit.string("path"), edit.require("operation"), edit.string("reason")));
+            edits.add(UnsentEdits.read(value));
         }
         return edits;
     }
@@ -284,8 +284,7 @@ final class StoreFormat {
     static void write(List<UnsentEdit> edits, int from, JsonWriter writer) {
         writer.beginArray();
         for (UnsentEdit edit : Outbox.part(edits, from, edits.size())) {
-            writer.beginObject().name("path").string(edit.path()).name("operation").value(edit.operation())
-                    .name("reason").string(edit.reason()).endObject();
+            writer.value(UnsentEdits.write(edit));
         }
         writer.endArray();
     }

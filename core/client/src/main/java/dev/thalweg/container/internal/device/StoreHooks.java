@@ -1,8 +1,6 @@
 package dev.thalweg.container.internal.device;
 
-import dev.thalweg.container.Container;
 import dev.thalweg.container.Replacement;
-import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.internal.Connection;
 import dev.thalweg.container.internal.MessageDecoder;
 import dev.thalweg.container.internal.PendingBatch;
@@ -56,9 +54,6 @@ public interface StoreHooks {
 
     /** Adds a blob to the document, also without a connection. */
     void uploadBlob(byte[] bytes, Outcome<Handle> outcome);
-
-    /** See {@link Container#onReturnedWork}. */
-    void onReturnedWork(Listener<? super ReturnedWork<Container>> listener);
 
     /** Sets the application's listener for the container that replaces this one. */
     void onReplacement(Listener<? super Replacement> listener);

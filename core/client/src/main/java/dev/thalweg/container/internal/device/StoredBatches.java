@@ -1,8 +1,6 @@
 package dev.thalweg.container.internal.device;
 
-import dev.thalweg.container.Container;
 import dev.thalweg.container.Replacement;
-import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
@@ -13,6 +11,7 @@ import dev.thalweg.container.internal.PendingOp;
 import dev.thalweg.container.internal.RecentBatches;
 import dev.thalweg.container.internal.StoredOperation;
 import dev.thalweg.container.internal.Submissions;
+import dev.thalweg.container.internal.UnsentEdits;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.OperationContext;
@@ -55,8 +54,6 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
         void failed(Failure failure);
 
         void onReplacement(Listener<? super Replacement> listener);
-
-        void onReturnedWork(Listener<? super ReturnedWork<Container>> listener);
     }
 
     public final ContainerRuntime container;
@@ -99,6 +96,7 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
         blobs = new StoredBlobs(container, this);
         origin = container.services.ids().uuid();
         origins.add(StoredBatch.origin(RecentBatches.id(origin, 0)));
+        submissions.ids.origin = origin.substring(origin.length() - 8) + "-";
         container.store = this;
     }
 
@@ -190,13 +188,6 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
     public void onReplacement(Listener<? super Replacement> listener) {
         if (owner != null) {
             owner.onReplacement(listener);
-        }
-    }
-
-    @Override
-    public void onReturnedWork(Listener<? super ReturnedWork<Container>> listener) {
-        if (owner != null) {
-            owner.onReturnedWork(listener);
         }
     }
 
@@ -314,7 +305,7 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
                 }
                 if (operation.owner() instanceof Channel channel && channel.quarantine() != null
                         && !operation.automatic()) {
-                    dropped.add(PendingOp.unsent(operation, "its channel is quarantined: " + channel.quarantine()));
+                    dropped.add(UnsentEdits.of(operation, "its channel is quarantined: " + channel.quarantine()));
                 }
             })), old.batchId);
             batch.reference = reference;

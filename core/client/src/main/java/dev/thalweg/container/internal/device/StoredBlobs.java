@@ -231,7 +231,8 @@ public final class StoredBlobs {
     /** Returns a blob with the status of its refusal, or 0 if that is unknown, and whether it is uploaded again. */
     static UnsentEdit unsent(UnsentEdit blob, int status, boolean retry, String reason) {
         return new UnsentEdit(blob.path(), JsonObject.builder().put("bytes", bytes(blob))
-                .put(STATUS, JsonValue.of(status)).put(RETRY, JsonValue.of(retry)).build(), reason);
+                .put(STATUS, JsonValue.of(status)).put(RETRY, JsonValue.of(retry)).build(), reason, List.of(),
+                blob.labels());
     }
 
     private static StoredOperation operation(String localId, String content, @Nullable String storageId) {
@@ -278,7 +279,7 @@ public final class StoredBlobs {
     /** Returns a blob with or without the mark of {@link #isDeferred}. */
     static UnsentEdit deferred(UnsentEdit blob, boolean retry) {
         return new UnsentEdit(blob.path(), ((JsonObject) blob.operation()).with(RETRY, JsonValue.of(retry)),
-                blob.reason());
+                blob.reason(), List.of(), blob.labels());
     }
 
     /** Has the deferred blobs of a copy handed over, because their document is gone. */

@@ -6,7 +6,6 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.Replacement;
-import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.UnsentWork;
 import dev.thalweg.container.internal.Connection;
@@ -14,8 +13,8 @@ import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.LogIdentity;
 import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.container.internal.PartAdditions;
-import dev.thalweg.container.internal.PendingOp;
 import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.UnsentEdits;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.platform.Failure;
@@ -96,7 +95,7 @@ public final class StoredContainer {
         this.copy = copy;
         writer = new StoreWriter(this, slot, obsolete);
         blobs = new CachedBlobs(this);
-        handover = new Handover(this);
+        handover = new Handover(this, container);
         deferred = new DeferredBlobs(this);
         others = new OtherSlots(this);
         opening.store.open.add(hooks);
@@ -219,6 +218,7 @@ public final class StoredContainer {
         }
         previous.submissions.flush();
         copy.discardEdits();
+        handover.returned.deliver();
         writer.changed(true);
         // The slot stays claimed meanwhile, also if the container is closed.
         writer.hold(resume -> opening.read(false, slots -> {
@@ -272,6 +272,7 @@ public final class StoredContainer {
         batches.copy = copy;
         batches.owner = hooks;
         container.submissions.returns.keeper = new StoredReturns(batches, copy);
+        handover.returned.continueIn(container);
         container.parts.blobs.cache = blobs;
         if (loaded) {
             copy.messages.clear();
@@ -351,6 +352,7 @@ public final class StoredContainer {
             copy.addUnsent(unsent);
         }
         continueIn(new StoredBatches(ContainerRuntime.of(replacement.container())), true);
+        handover.returned.forgetUsers();
         announce(new Replacement(replacement.container(), unsent));
         // It has connected before it was followed.
         if (helped == null && container().writable()) {
@@ -410,7 +412,7 @@ public final class StoredContainer {
                 continueIn(replay.result(), false);
                 container().submissions.forEach(edit -> {
                     if (StoredBatches.isWithheld(edit) && !edit.automatic()) {
-                        unsent.add(PendingOp.unsent(edit, StoredBatches.NOT_REPEATED));
+                        unsent.add(UnsentEdits.of(edit, StoredBatches.NOT_REPEATED));
                     }
                 });
                 PartAdditions.follow(container());
@@ -521,11 +523,6 @@ public final class StoredContainer {
         @Override
         public void onReplacement(Listener<? super Replacement> listener) {
             replacementListener = listener;
-        }
-
-        @Override
-        public void onReturnedWork(Listener<? super ReturnedWork<Container>> listener) {
-            handover.onReturned(listener);
         }
 
         @Override

@@ -57,11 +57,11 @@ public final class StoredCopy {
      * Earlier states whose {@link #unsent} edits were rejected or have arrived in a deleted place, oldest first, until the
      * application has dismissed them. The list is replaced for each change.
      */
-    List<StoredCopy> returned = List.of();
+    public List<StoredCopy> returned = List.of();
     /** Counts the changes of these three lists. */
-    int unsentReplacements;
+    public int unsentReplacements;
     /** Whether the application has ever had a listener for the returned work. */
-    boolean listening;
+    public boolean listening;
     /** The first of the messages that were added without being processed with these batches. Not stored. */
     public int firstUnprocessed = Integer.MAX_VALUE;
 
@@ -77,6 +77,9 @@ public final class StoredCopy {
     public @Nullable StoredCopy history;
     /** Whether this returned state was copied for a rejection. Not stored. */
     public boolean rejection;
+    /** For a returned state: the number of its edits that {@code LaterValues} has read. Not stored. */
+    public int indexed;
+
     /** Returns a state that has nothing but some edits. */
     public static StoredCopy of(List<UnsentEdit> edits) {
         StoredCopy state = new StoredCopy();
@@ -116,16 +119,24 @@ public final class StoredCopy {
         return counts;
     }
 
-    void addReturned(StoredCopy state) {
+    public void addReturned(StoredCopy state) {
         returned = new ArrayList<>(returned);
         returned.add(state);
         unsentReplacements++;
     }
 
-    void removeReturned(StoredCopy state) {
+    public void removeReturned(StoredCopy state) {
         returned = new ArrayList<>(returned);
         returned.remove(state);
         unsentReplacements++;
+    }
+
+    /** Leaves a returned state nothing but its edits, because it would show a secret. */
+    public void forgetDocument() {
+        messages = new ArrayList<>();
+        replaceBase(null, 0, null);
+        replaceBatches(new ArrayList<>());
+        history = null;
     }
 
     /** Adds messages that the container of this copy has not processed. */

@@ -129,7 +129,7 @@ public final class TabWork {
 
     /* A page that only listens for rejections could never dismiss their work. */
     private List<StoredCopy> kept() {
-        List<StoredCopy> states = new ArrayList<>(returned.states);
+        List<StoredCopy> states = new ArrayList<>(returned.states());
         states.removeIf(state -> state.rejection && !returned.hasListener());
         return states;
     }

@@ -6,12 +6,13 @@ import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.LateCheck;
 import dev.thalweg.container.internal.Nacks;
 import dev.thalweg.container.internal.PendingBatch;
 import dev.thalweg.container.internal.PendingOp;
 import dev.thalweg.container.internal.PendingState;
 import dev.thalweg.container.internal.RejectedEdits;
+import dev.thalweg.container.internal.ReturnReasons;
+import dev.thalweg.container.internal.UnsentEdits;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.DocumentMessage;
@@ -142,7 +143,7 @@ final class DraftMerge {
         if (!conditional) {
             String late = container.submissions.late.code();
             return late == null ? null
-                    : Failure.permanent(CONFLICT, "the draft cannot be merged: " + LateCheck.reason(late));
+                    : Failure.permanent(CONFLICT, "the draft cannot be merged: " + ReturnReasons.late(late).reason());
         }
         if (container.inbound.remoteEditAt > point) {
             return changed();
@@ -232,7 +233,7 @@ final class DraftMerge {
             List<UnsentEdit> edits = new ArrayList<>();
             pending.forEach(operation -> {
                 if (!operation.automatic()) {
-                    edits.add(PendingOp.unsent(operation, rejection.reason()));
+                    edits.add(UnsentEdits.of(operation, rejection));
                 }
             });
             stop();

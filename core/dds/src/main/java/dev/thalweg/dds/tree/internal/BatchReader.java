@@ -49,6 +49,8 @@ final class BatchReader {
         int[] fields = {};
     }
 
+    /** Whether a node of an unknown type is an array if its only field has no name. */
+    boolean guessesArrays;
     private final Forest forest;
     private final Revisions revisions;
     private final Session author;
@@ -187,6 +189,9 @@ final class BatchReader {
         JsonValue value = value(shape.value);
         if (type.isEmpty()) {
             throw new ProtocolException("a node has an empty type");
+        }
+        if (guessesArrays && schema == null && shape.keys.length == 1 && shape.keys[0].isEmpty()) {
+            schema = new NodeSchema.ArrayNode(List.of());
         }
         Node node = value == null ? Node.inner(type, schema) : Node.leaf(type, value);
         for (int i = 0; i < shape.keys.length; i++) {

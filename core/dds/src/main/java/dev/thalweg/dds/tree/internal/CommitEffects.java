@@ -123,6 +123,7 @@ final class CommitEffects {
                 if (effects.countsParents()
                         && (place == null || !forest.inDocument(path.node) || effects.isUnseen(place))) {
                     effects.overrides(path.last == null);
+                    reportOther(path.node, effects);
                     late.add(commit);
                 }
             }
@@ -180,6 +181,8 @@ final class CommitEffects {
         for (Step step : steps(commit)) {
             if (step.target != null && step.kind != Step.NAME_CELL) {
                 effects.writes(step.target, step.node == null ? null : valueOf(step.node));
+            } else if (step.kind == Step.DETACH && step.node != null) {
+                effects.detaches(step.node);
             }
         }
     }
@@ -195,12 +198,22 @@ final class CommitEffects {
         boolean strands = !commit.crossed.isEmpty() || !commit.movesInCycle().isEmpty();
         for (Node node : moved) {
             Node top = node.climb(null, false);
-            strands |= top != forest.top && !removed.contains(top);
+            if (top != forest.top && !removed.contains(top)) {
+                strands = true;
+                reportOther(node, effects);
+            }
         }
         if (strands) {
             effects.strands();
         }
         return strands;
+    }
+
+    /* Reports whose edit has removed a node or one above it, or else has put it where it is. */
+    private static void reportOther(Node node, Effects effects) {
+        Node top = node.climb(null, false);
+        Object last = top == null || top.type().isEmpty() ? node.place : top.place instanceof Slot slot ? slot : top;
+        effects.meets(node, last == null ? node : last);
     }
 
     /* Reports and returns whether the moves of others have taken a target to where no client would read the operation. */
@@ -232,21 +245,25 @@ final class CommitEffects {
     }
 
     private void reportRemovals() {
-        List<Node> open = new ArrayList<>();
         for (Node node : removed) {
             Place place = node.place;
-            if (place == null || node.placed()) {
-                continue;
-            } else if (place instanceof Slot && node.value() == null) {
-                // An assignment replaces another one like a number, but not the edits inside its value.
-                boolean plain = effects.lastAssignmentWins() && effects.isUnseen(place)
-                        && !hasIdentity(duplicates, node);
-                open.addAll(plain ? node.children() : List.of(node));
-                continue;
+            if (place != null && !node.placed()) {
+                effects.at(place instanceof Slot ? place : node);
+                reportRemoval(node, place);
             }
+        }
+    }
+
+    private void reportRemoval(Node top, Place place) {
+        List<Node> open = new ArrayList<>();
+        if (place instanceof Slot && top.value() == null) {
+            // An assignment replaces another one like a number, but not the edits inside its value.
+            boolean plain = effects.lastAssignmentWins() && effects.isUnseen(place) && !hasIdentity(duplicates, top);
+            open.addAll(plain ? top.children() : List.of(top));
+        } else {
             // Parents has judged the moves of the removed node itself, and its cell tells nothing else.
-            effects.replaces(place instanceof Slot ? place : node, node.value());
-            openChildren(node, open);
+            effects.replaces(place instanceof Slot ? place : top, top.value());
+            openChildren(top, open);
         }
         while (!open.isEmpty()) {
             Node node = open.remove(open.size() - 1);

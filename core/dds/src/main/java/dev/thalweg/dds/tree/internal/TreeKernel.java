@@ -1,5 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
+import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
@@ -15,6 +16,7 @@ import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.internal.PendingOperations;
+import dev.thalweg.dds.internal.PlacingKernel;
 import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.RepeatedContent;
 import dev.thalweg.dds.internal.RepeatingKernel;
@@ -52,6 +54,7 @@ public final class TreeKernel
         UndoKernel<TreeEvent>,
         RepeatingKernel,
         RemovingKernel,
+        PlacingKernel,
         Describer.Source,
         DeletingKernel.Source,
         EarlierView.Source {
@@ -65,6 +68,9 @@ public final class TreeKernel
 
         /** Submits an operation. */
         void submit(ChannelOperation operation);
+
+        /** Makes edits as the application does. */
+        void edit(Listener<Editor> edits);
 
         /** Called before something other than an edit changes what this client shows. */
         void changing();
@@ -527,6 +533,16 @@ public final class TreeKernel
         for (Step step : commitOf(operation).steps()) {
             duplicates.addIdentifiers(step.target == null ? null : step.node, identifiers);
         }
+    }
+
+    @Override
+    public List<EditPlace> places(ChannelOperation operation) {
+        return TreePlaces.of(this, (TreeOperation) operation);
+    }
+
+    @Override
+    public @Nullable Runnable again(List<EditPlace> places) {
+        return new RepeatedEdits(this).of(places);
     }
 
     @Override

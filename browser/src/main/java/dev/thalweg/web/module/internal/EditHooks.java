@@ -1,0 +1,39 @@
+package dev.thalweg.web.module.internal;
+
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.UnsentEdits;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.web.module.internal.js.Js;
+import org.teavm.jso.JSBody;
+import org.teavm.jso.JSFunctor;
+import org.teavm.jso.JSObject;
+
+/** Lets forms mark secrets, and the status learn the places of stored edits; see {@code hooks.ts}. */
+final class EditHooks {
+    @JSFunctor
+    private interface Flag extends JSObject {
+        void set(boolean value);
+    }
+
+    @JSFunctor
+    private interface Places extends JSObject {
+        JSObject of(JSObject edit);
+    }
+
+    private EditHooks() {}
+
+    static void install(JsContainer document, ContainerRuntime container) {
+        define(document, secret -> container.submissions.ids.secret = secret, edit -> {
+            try {
+                return Js.out(UnsentEdits.withPlaces(UnsentEdits.read(Js.value(edit, "edit")), container).toJson()
+                        .get("places"));
+            } catch (ProtocolException e) {
+                throw new IllegalArgumentException(e.getMessage(), e);
+            }
+        });
+    }
+
+    @JSBody(params = {"container", "secret", "places"}, script = """
+            container[Symbol.for('thalweg.edits')] = {setSecret: secret, placesOf: places};""")
+    private static native void define(Object container, Flag secret, Places places);
+}

@@ -1,0 +1,50 @@
+package dev.thalweg.container;
+
+import dev.thalweg.dds.EditPlace;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thing that a user has done, and that is missing in the document. It has the transactions that have returned together for
+ * one reason and one target, and the later ones that needed them.
+ */
+public interface ReturnedItem {
+    /**
+     * Someone whose work an edit has met.
+     *
+     * @param name empty if the token had none
+     * @param self whether it is the author of the edit, for example in another tab
+     */
+    record User(String id, String name, boolean self) {}
+
+    /** Returns its operations, oldest first, without the places for which its author has saved a value since. */
+    List<UnsentEdit> edits();
+
+    /** Returns why it is back, such as the text of a rule. */
+    String reason();
+
+    /** Returns the code of that reason, such as {@code late-removal} or {@code place-deleted}, or null. */
+    @Nullable
+    String code();
+
+    /** Returns the place because of which it is back, or else its first one. It is null if there is none. */
+    @Nullable
+    EditPlace target();
+
+    /** Returns those whose work it has met. It is empty after a rule's rejection, and if they are unknown. */
+    List<User> users();
+
+    /** Returns whether {@link #repeat} is possible now. */
+    boolean canRepeat();
+
+    /**
+     * Makes all of it again as one new edit, on the same nodes and keys, and dismisses it. Rules check that edit, too.
+     *
+     * @return false if nothing has changed: it has positions in a text or a matrix, a node or a destination is gone, or the
+     *         document cannot be edited
+     */
+    boolean repeat();
+
+    /** Deletes it from its work, which goes with its last item. */
+    void dismiss();
+}

@@ -1,0 +1,75 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.device.StoredCopy;
+import dev.thalweg.dds.EditPlace;
+import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes the places out of returned work for which its author has since saved a value, a removal or a move. They are no longer
+ * missing. The work keeps their edits.
+ */
+final class LaterValues {
+    /* The ids, subjects and addresses of all returned edits and of some earlier ones, so that most edits need no search. */
+    private final Set<@Nullable Object> index = new HashSet<>();
+
+    /** Called before an edit is acknowledged. Returns whether a state has changed. */
+    boolean settle(List<StoredCopy> states, PendingOp.Edit saved, EditIds ids) {
+        if (states.isEmpty()) {
+            index.clear();
+            return false;
+        }
+        states.forEach(this::index);
+        String id = saved.marks().id;
+        boolean changed = false;
+        // The service also accepts an edit that has lost its place.
+        for (EditPlace later : index.contains(id) ? List.<EditPlace>of() : UnsentEdits.places(saved)) {
+            if (!index.contains(later.subject()) && !index.contains(later.address())) {
+                continue;
+            }
+            for (StoredCopy state : states) {
+                List<UnsentEdit> edits = new ArrayList<>();
+                state.unsent.forEach(edit -> edits.add(edit.path().equals(saved.path()) && ids.isLater(id, edit.id())
+                        ? without(edit, later) : edit));
+                if (!edits.equals(state.unsent)) {
+                    state.unsent = edits;
+                    changed = true;
+                }
+            }
+        }
+        return changed;
+    }
+
+    private void index(StoredCopy state) {
+        for (; state.indexed < state.unsent.size(); state.indexed++) {
+            UnsentEdit edit = state.unsent.get(state.indexed);
+            index.add(edit.id());
+            for (EditPlace place : edit.places()) {
+                index.add(place.subject());
+                index.add(place.address());
+            }
+        }
+        index.remove(null);
+    }
+
+    private static UnsentEdit without(UnsentEdit edit, EditPlace later) {
+        List<EditPlace> rest = new ArrayList<>(edit.places());
+        return !rest.removeIf(place -> replaces(later, place)) ? edit : UnsentEdits.with(edit, rest,
+                rest.isEmpty() ? edit.labels().with(UnsentEdits.SETTLED, JsonValue.of(true)) : edit.labels());
+    }
+
+    private static boolean replaces(EditPlace later, EditPlace place) {
+        String action = later.action();
+        boolean same = place.subject() != null && place.subject() == later.subject()
+                || place.address() != null && Objects.equals(place.address(), later.address());
+        // A drag by a removal and an insertion is not repeated by the removal alone.
+        return same && !action.equals("change") && (action.equals(place.action()) || action.equals("set")
+                || action.equals("remove") && !place.action().equals("insert"));
+    }
+}

@@ -1,0 +1,59 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.protocol.internal.Rejection;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The reasons for which the client itself gives an edit back. Stores of 0.1.0 have only their sentences. */
+public final class ReturnReasons {
+    static final Rejection PLACE_DELETED = of(Reasons.placeDeleted(), "reasonPlaceDeleted", "place-deleted");
+    static final Rejection DEPENDENT = of("it needs an edit that was rejected", "reasonDependent", null);
+    /** For an edit that is still pending. */
+    static final Rejection PENDING = new Rejection("not acknowledged", null, "pending");
+    static final Rejection OUTDATED = of("The document had to be loaded again before this edit was saved",
+            "reasonOutdated", null);
+
+    private ReturnReasons() {}
+
+    /** Returns that of a late edit with a code of {@link LateCheck}. */
+    public static Rejection late(String code) {
+        return switch (code) {
+            case LateCheck.COMMENT -> of(Reasons.placeDeleted(), "reasonPlaceDeleted", code);
+            case LateCheck.WRITE -> of("Another user has changed this value in the meantime", "reasonLateWrite", code);
+            case LateCheck.MOVE ->
+                    of("Another user has moved or removed this element or its destination", "reasonLateMove", code);
+            default -> of("Another user has edited what this change would remove", "reasonLateRemoval", code);
+        };
+    }
+
+    /** Returns one for an edit that cannot be sent, with a sentence for developers. */
+    public static Rejection unsendable(String sentence) {
+        return of(sentence, "reasonUnsendable", null);
+    }
+
+    static Rejection of(String sentence, String key, @Nullable String code) {
+        return new Rejection(Reason.of(sentence, key), null, code);
+    }
+
+    /** Returns whether an edit has the key of one of these reasons. */
+    static boolean is(Rejection reason, UnsentEdit edit) {
+        return Objects.equals(reason.labels().get("key"), edit.labels().get("key"));
+    }
+
+    /** Returns the labels for a sentence that 0.1.0 has stored. Pages know those of the service. */
+    static JsonObject labelsOf(String sentence) {
+        for (Rejection known : List.of(PLACE_DELETED, DEPENDENT, late(LateCheck.WRITE), late(LateCheck.MOVE),
+                late(LateCheck.REMOVAL))) {
+            if (known.reason().equals(sentence)) {
+                return known.labels();
+            }
+        }
+        return JsonObject.of("unlabelled", JsonValue.of(true));
+    }
+}

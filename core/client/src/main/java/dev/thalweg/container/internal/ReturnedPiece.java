@@ -1,0 +1,180 @@
+package dev.thalweg.container.internal;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.container.ReturnedItem;
+import dev.thalweg.container.ReturnedWork;
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.device.StoredCopy;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.EditPlace;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.PlacingKernel;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One piece of returned work as the application sees it: the document that showed it, and its items. */
+final class ReturnedPiece {
+    /** The container in which it has returned. It is the document if the state cannot be replayed. */
+    final ContainerRuntime origin;
+    /** Whether the present listener has received it. */
+    boolean told;
+
+    private final ReturnedStates list;
+    private final StoredCopy state;
+    private @Nullable Container document;
+    /* It stays the same object for as long as the state has the same list of edits. */
+    private @Nullable ReturnedWork<Container> work;
+    private List<UnsentEdit> edits = List.of();
+
+    ReturnedPiece(ReturnedStates list, StoredCopy state, ContainerRuntime origin) {
+        this.list = list;
+        this.state = state;
+        this.origin = origin;
+    }
+
+    ReturnedWork<Container> work() {
+        Container seen = document == null ? list.documents.apply(state, origin) : document;
+        document = seen;
+        if (work == null || edits != state.unsent) {
+            edits = new ArrayList<>();
+            for (UnsentEdit stored : state.unsent) {
+                UnsentEdit edit = UnsentEdits.withPlaces(stored, origin);
+                // Items find their edits by these.
+                edits.add(!edit.id().isEmpty() ? edit : UnsentEdits.with(edit, edit.places(),
+                        edit.labels().with("id", JsonValue.of(list.container().submissions.ids.next()))));
+            }
+            state.unsent = edits;
+            state.indexed = 0;
+            List<ReturnedItem> items = new ArrayList<>();
+            ReturnedItems.of(edits).forEach(each -> items.add(new Item(each)));
+            work = new ReturnedWork<>(seen, edits, items, () -> list.dismiss(state));
+        }
+        return work;
+    }
+
+    private final class Item implements ReturnedItem {
+        private final List<UnsentEdit> own;
+        private final UnsentEdit cause;
+
+        Item(List<UnsentEdit> own) {
+            this.own = List.copyOf(own);
+            cause = ReturnedItems.cause(own);
+        }
+
+        @Override
+        public List<UnsentEdit> edits() {
+            return own;
+        }
+
+        @Override
+        public String reason() {
+            return cause.reason();
+        }
+
+        @Override
+        public @Nullable String code() {
+            return cause.code();
+        }
+
+        @Override
+        public @Nullable EditPlace target() {
+            return ReturnedItems.target(cause);
+        }
+
+        @Override
+        public List<User> users() {
+            Set<JsonValue> all = new LinkedHashSet<>();
+            own.forEach(edit -> edit.places().forEach(place -> {
+                if (place.toJson().get(UnsentEdits.USERS) instanceof JsonArray users) {
+                    all.addAll(users.values());
+                }
+            }));
+            List<User> users = new ArrayList<>();
+            all.forEach(user -> users.add(new User(StoredOperation.string(user, "id"),
+                    StoredOperation.string(user, "name"), user instanceof JsonObject json && json.has("self"))));
+            return users;
+        }
+
+        @Override
+        public boolean canRepeat() {
+            return repetition() != null;
+        }
+
+        @Override
+        public boolean repeat() {
+            List<Runnable> tasks = repetition();
+            if (tasks == null) {
+                return false;
+            }
+            ContainerRuntime container = list.container();
+            container.submissions.late.repeating(LateCheck.REMOVAL.equals(code()),
+                    () -> container.runTransaction(() -> tasks.forEach(Runnable::run)));
+            dismiss();
+            return true;
+        }
+
+        @Override
+        public void dismiss() {
+            list.replace(state, select(false));
+        }
+
+        /* Returns the edits that the work still has of this item, or its other ones. */
+        private List<UnsentEdit> select(boolean mine) {
+            Set<String> ids = new HashSet<>();
+            own.forEach(edit -> ids.add(edit.id()));
+            List<UnsentEdit> selected = new ArrayList<>(state.unsent);
+            selected.removeIf(edit -> ids.contains(edit.id()) != mine);
+            return selected;
+        }
+
+        private @Nullable List<Runnable> repetition() {
+            ContainerRuntime container = list.container();
+            List<Runnable> tasks = new ArrayList<>();
+            Map<PlacingKernel, List<EditPlace>> trees = new LinkedHashMap<>();
+            for (UnsentEdit edit : select(true)) {
+                JsonObject labels = edit.labels();
+                if (labels.has(UnsentEdits.SETTLED)) {
+                    continue;
+                }
+                Channel channel = container.stores.resolve(edit.path());
+                // Only a withdrawn transaction is complete. A comment would return without its row.
+                if (channel == null || !channel.writable() || !labels.has(UnsentEdits.STEP) || edit.places().isEmpty()
+                        || labels.has(UnsentEdits.SECRET) || ReturnReasons.is(ReturnReasons.PLACE_DELETED, edit)
+                        || channel.key() == null && isDetached(container, channel)) {
+                    return null;
+                }
+                PlacingKernel kernel = ChannelDriver.placing(channel.object());
+                if (kernel == null) {
+                    tasks.add(again(channel.object(), edit));
+                } else {
+                    trees.computeIfAbsent(kernel, absent -> new ArrayList<>()).addAll(edit.places());
+                }
+            }
+            trees.forEach((kernel, places) -> tasks.add(kernel.again(places)));
+            return tasks.isEmpty() || tasks.contains(null) ? null : tasks;
+        }
+
+        private static boolean isDetached(ContainerRuntime container, Channel channel) {
+            container.submissions.returns.deletions.renew();
+            return container.submissions.returns.deletions.isDetached(channel);
+        }
+
+        private static @Nullable Runnable again(@Nullable SharedObject<?, ?> object, UnsentEdit edit) {
+            try {
+                return object == null ? null : ChannelDriver.again(object, edit.operation());
+            } catch (ProtocolException e) {
+                return null;
+            }
+        }
+    }
+}
