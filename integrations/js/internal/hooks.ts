@@ -2,7 +2,7 @@
 // files of different releases, so their keys and meanings stay. The comments name the Java classes that define them.
 
 import type { TextDocument } from "../thalweg-local.js";
-import type { ClientOptions, ReturnedWork, UnsentEdit } from "../thalweg.js";
+import type { ClientOptions, EditPlace, ReturnedWork, UnsentEdit } from "../thalweg.js";
 
 const PLACE = Symbol.for("thalweg.place");
 
@@ -80,6 +80,26 @@ export const setTracked = (link: object, tracked: boolean): void => void Reflect
 /** Lets a function decide when and how often `synced()`, or the merge of a draft, does its work: JsPromises. */
 export const setAround = (container: object, method: "synced" | "merge", around: (call: () => Promise<void>) => Promise<void>): void =>
     void Reflect.set(container, Symbol.for(`thalweg.${method}`), around);
+
+interface EditHooks {
+    setSecret(secret: boolean): void;
+    placesOf(edit: UnsentEdit): readonly EditPlace[];
+}
+
+/** Runs edits that write a secret. No returned work has their values. */
+export function asSecret(container: object, edits: () => void): void {
+    const hooks = hookOf<EditHooks>(container, "thalweg.edits")!;
+    hooks.setSecret(true);
+    try {
+        edits();
+    } finally {
+        hooks.setSecret(false);
+    }
+}
+
+/** Returns the places of an edit. Those of a stored one may have to be read from its operation. */
+export const placesOf = (container: object, edit: UnsentEdit): readonly EditPlace[] =>
+    (edit.places?.length > 0 ? edit.places : hookOf<EditHooks>(container, "thalweg.edits")!.placesOf(edit));
 
 export const tenantOf = (container: object) => hookOf<string>(container, "thalweg.tenant");
 

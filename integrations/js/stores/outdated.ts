@@ -1,13 +1,10 @@
 // What a page knows about a form that a deployment has changed. The status reports it, and is loaded apart.
 
 import type { Container, RejectedEdit, UnsentEdit } from "../thalweg.js";
-import { marksOf } from "./shown.js";
+import { markOf } from "./shown.js";
 import { addListener, all, type Unsubscribe } from "./store.js";
 import { workOf } from "./work.js";
 
-/* `unsentEdits` promises this reason for its pending edits. */
-const PENDING = "not acknowledged";
-/* The elements translate it: reasons.ts. */
 const MISFIT = "An update of the application changed the form before this could be saved.";
 
 type Listener = (rejected: RejectedEdit) => void;
@@ -34,12 +31,12 @@ export function watchMisfits(container: Container): Set<Listener> {
     const listeners = watched.get(container) ?? new Set();
     let known = 0;
     const read = () => {
-        const added = container.unsentEdits.filter(({ reason }) => reason !== PENDING).slice(known);
+        const added = container.unsentEdits.filter(({ code }) => code !== "pending").slice(known);
         const edits = added.filter((edit) => !isUpgrade(edit));
         known += added.length;
         if (edits.length > 0) {
             listeners.forEach((listener) => listener({ reason: MISFIT, key: "reasonMisfit", edits }));
-            misfits.set(container, [...misfitsOf(container), ...edits.filter((edit) => !marksOf(container, edit)[0]?.withWork)]);
+            misfits.set(container, [...misfitsOf(container), ...edits.filter((edit) => !markOf(container, edit)?.withWork)]);
             // Like the edits of a replaced container, they can only be copied.
             const shown = misfitsOf(container).map((edit) => ({ ...edit, reason: MISFIT }));
             workOf(container).set(misfits, shown.length > 0 ? { kind: "replaced", edits: shown } : undefined);

@@ -1,7 +1,8 @@
+import { placesOf } from "../internal/hooks.js";
 import type { SharedTree, TreeNode } from "../thalweg-tree.js";
-import type { Container, ContainerSchema, Handle, ReturnedWork } from "../thalweg.js";
+import type { Container, ContainerSchema, EditPlace, Handle, ReturnedWork, UnsentEdit } from "../thalweg.js";
+import { isInText, isNode, lastOf, valuesAlong } from "./places.js";
 import { storeOf, type Store } from "./store.js";
-import { isNode, TreeEdits } from "./tree-edits.js";
 import { workOf, type DocumentWork } from "./work.js";
 
 /** What the edits of returned work have changed. */
@@ -10,8 +11,7 @@ export interface Affected {
     readonly parts: readonly string[];
     /**
      * The nodes of `work.document` that were inserted or moved, whose fields or arrays were edited, or that have the handle of an
-     * edited data structure. They belong to `tree.view()`. Moves and removals are found by their position, which concurrent
-     * edits may have shifted.
+     * edited data structure. They belong to `tree.view()`.
      */
     readonly nodes: readonly TreeNode[];
     /**
@@ -46,31 +46,15 @@ export function returnedWorkStore<S extends ContainerSchema>(container: Containe
     }, () => all, Object.is);
 }
 
-/** The members of the operations of strings, maps, directories, cells and matrices. */
-interface Operation {
-    readonly type?: string | number;
-    readonly ops?: readonly Operation[];
-    readonly pos1?: number;
-    readonly pos2?: number;
-    readonly seg?: string | { readonly text?: string };
-    readonly target?: string;
-    readonly path?: string;
-    readonly key?: string;
-    readonly row?: number;
-    readonly col?: number;
-    readonly value?: unknown;
-}
-
 interface Structure {
     readonly handle: Handle;
     readonly structure?: Structure;
     entries?(): Iterable<readonly [string, unknown]>;
 }
 
-const [INSERT, REMOVE] = [0, 1];
 const found = new WeakMap<object, Affected>();
 
-/** Returns the parts, nodes and words of returned work, or of the work that `onUnsentWork` receives. The result is cached. */
+/** Returns the parts, nodes and words of returned work, of one of its items, or of the work that `onUnsentWork` receives. The result is cached. */
 export function affectedBy<S extends ContainerSchema>(work: Pick<ReturnedWork<S>, "document" | "edits">): Affected {
     const affected = found.get(work) ?? find(work);
     found.set(work, affected);
@@ -78,14 +62,8 @@ export function affectedBy<S extends ContainerSchema>(work: Pick<ReturnedWork<S>
 }
 
 function find<S extends ContainerSchema>({ document, edits }: Pick<ReturnedWork<S>, "document" | "edits">): Affected {
-    const byPath = new Map<string, unknown[]>();
-    for (const { path, operation } of edits) {
-        const operations = byPath.get(path) ?? [];
-        byPath.set(path, operations);
-        if (operation !== null) {
-            operations.push(operation);
-        }
-    }
+    const byPath = new Map<string, UnsentEdit[]>();
+    edits.forEach((edit) => byPath.get(edit.path)?.push(edit) ?? byPath.set(edit.path, [edit]));
     const initial = Object.entries(document.initialObjects as Record<string, Structure>)
         .map(([part, object]) => ({ part, structure: object.structure ?? object }));
     const [parts, nodes, words] = [new Set<string>(), new Set<TreeNode>(), [] as string[]];
@@ -101,20 +79,27 @@ function find<S extends ContainerSchema>({ document, edits }: Pick<ReturnedWork<
             childrenOf(value).forEach((child) => search(child, part, isNode(value) && !Array.isArray(value) ? value : owner));
         }
     };
-    for (const [path, operations] of byPath) {
+    for (const [path, edited] of byPath) {
         const own = initial.find(({ structure }) => structure.handle.url === path);
         if (own) {
             parts.add(own.part);
         }
-        if (operations.some((operation) => "changeset" in Object(operation))) {
-            const resolved = own ? undefined : document.resolve({ type: "__fluid_handle__", url: path });
-            const tree = own?.structure ?? (resolved?.kind === "structure" ? resolved.object : undefined);
-            const written = new TreeEdits(isTree(tree) ? tree : undefined, operations);
-            written.nodes.forEach((node) => nodes.add(node));
-            written.values.forEach((value) => addWords(value, words));
-        } else {
-            const pending = document.unsentEdits.filter((edit) => edit.path === path).map(({ operation }) => operation);
-            [...passagesOf(withAccepted(operations, pending)), ...valuesOf(operations.flatMap(membersOf))].forEach((value) => addWords(value, words));
+        const places = edited.flatMap((edit) => placesOf(document, edit));
+        if (places.some(isInText)) {
+            passagesOf(withAccepted(document, edited)).forEach((passage) => addWords(passage, words));
+            continue;
+        }
+        const resolved = own || !places[0]?.identifiers ? undefined : document.resolve({ type: "__fluid_handle__", url: path });
+        const tree = own?.structure ?? (resolved?.kind === "structure" ? resolved.object : undefined);
+        const root = isTree(tree) ? tree.view().root : undefined;
+        for (const place of lastOf(places)) {
+            const node = nodeAt(root, place);
+            if (node) {
+                nodes.add(node);
+            }
+            if (place.action !== "remove" && place.action !== "move") {
+                addWords(place.value, words, place.contains);
+            }
         }
     }
     if ([...byPath.keys()].some((path) => !initial.some(({ structure }) => structure.handle.url === path))) {
@@ -132,57 +117,50 @@ function childrenOf(value: unknown): unknown[] {
     return typeof value !== "object" || value === null ? [] : Symbol.iterator in value ? [...value as Iterable<unknown>] : Object.values(value);
 }
 
-function addWords(value: unknown, words: string[]): void {
-    if (typeof value === "number" || (typeof value === "string" && value.trim() !== "")) {
+function addWords(value: unknown, words: string[], identifiers: readonly unknown[] = []): void {
+    if (typeof value === "number" || (typeof value === "string" && value.trim() !== "" && !identifiers.includes(value))) {
         words.push(String(value));
     } else if (!isHandle(value)) {
-        childrenOf(value).forEach((child) => addWords(child, words));
+        childrenOf(value).forEach((child) => addWords(child, words, identifiers));
     }
 }
 
-const membersOf = (operation: unknown): readonly Operation[] => (operation as Operation | null)?.ops ?? (operation ? [operation] : []);
-
-/** Returns the last value for each key or cell. */
-function valuesOf(operations: readonly Operation[]): Iterable<unknown> {
-    const values = new Map<string, unknown>();
-    // After a change of rows or columns, the same indexes can mean another cell.
-    let layout = 0;
-    for (const { type, target, path, key, row, col, value } of operations) {
-        layout += target === undefined ? 0 : 1;
-        // Only matrices have numbers as types, and values without a wrapper.
-        values.set(JSON.stringify([layout, path, key, row, col]), typeof type === "number" ? value : (value as Operation | undefined)?.value);
-    }
-    return values.values();
+/** Returns the node that a place has written, or else the nearest one around it that is no array. */
+function nodeAt(root: unknown, place: EditPlace): TreeNode | undefined {
+    const { action, path, value, inexact } = place;
+    const depth = path.length + (action === "remove" ? 0 : 1);
+    const values = valuesAlong(root, place).slice(0, depth);
+    // Without identifiers, only the value shows that an index still leads to the same node.
+    const isThere = values.length === depth && (action === "remove" || typeof value === "object" ? !inexact : values.at(-1) === value);
+    return isThere ? values.findLast((each) => isNode(each) && !Array.isArray(each)) as TreeNode | undefined : undefined;
 }
 
 /**
- * Returns the returned operations of a data structure among the others that were pending with them. Their positions depend on
- * these, and the service accepts the removal of a rejected character.
+ * Returns the returned places in a text among the others that were pending with them. Their positions depend on these, and the
+ * service accepts the removal of a rejected character.
  */
-function withAccepted(returned: readonly unknown[], pending: readonly unknown[]): (Operation & { accepted?: true })[] {
+function withAccepted(document: Container, returned: readonly UnsentEdit[]): (EditPlace & { accepted?: true })[] {
     const counts = new Map<string, number>();
-    const count = (operation: unknown, change: number) => {
+    const count = ({ operation }: UnsentEdit, change: number) => {
         const key = JSON.stringify(operation);
         const sum = (counts.get(key) ?? 0) + change;
         counts.set(key, sum);
         return sum;
     };
-    returned.forEach((operation) => count(operation, 1));
-    const all = pending.flatMap((operation) =>
-        (count(operation, -1) >= 0 ? membersOf(operation) : membersOf(operation).map((member) => ({ ...member, accepted: true as const }))));
-    return [...counts.values()].some((left) => left > 0) ? returned.flatMap(membersOf) : all;
+    returned.forEach((edit) => edit.operation === null || count(edit, 1));
+    const all = document.unsentEdits.filter(({ path }) => path === returned[0]!.path).flatMap((edit) =>
+        (count(edit, -1) >= 0 ? placesOf(document, edit) : placesOf(document, edit).map((place) => ({ ...place, accepted: true as const }))));
+    return [...counts.values()].some((left) => left > 0) ? returned.flatMap((edit) => placesOf(document, edit)) : all;
 }
 
 /** Joins the keystrokes in a string to passages, without the characters that their author has removed again. */
-function passagesOf(operations: ReturnType<typeof withAccepted>): string[] {
+function passagesOf(places: ReturnType<typeof withAccepted>): string[] {
     const passages: { start: number; text: string }[] = [];
-    for (const { type, pos1: from, pos2: to = 0, seg, target, accepted } of operations) {
-        if (from === undefined || target !== undefined) {
+    for (const { action, path: [from], end: to = 0, value: text, accepted } of places) {
+        if (typeof from !== "number") {
             continue;
         }
-        if (type === INSERT) {
-            // A marker takes one position.
-            const text = typeof seg === "string" ? seg : seg?.text ?? "\n";
+        if (action === "insert" && typeof text === "string") {
             let into = passages.find(({ start, text: own }) => start <= from && from <= start + own.length);
             if (accepted) {
                 into = passages.find(({ start, text: own }) => start < from && from < start + own.length);
@@ -199,7 +177,7 @@ function passagesOf(operations: ReturnType<typeof withAccepted>): string[] {
             for (const other of passages) {
                 other.start += other !== into && other.start >= from ? text.length : 0;
             }
-        } else if (type === REMOVE) {
+        } else if (action === "remove") {
             for (const passage of passages) {
                 const { start, text } = passage;
                 passage.text = text.slice(0, Math.max(0, from - start)) + text.slice(Math.max(0, to - start));

@@ -90,13 +90,12 @@ export interface Forms {
 
 const MAX_EDITS = 1000;
 
-/* Each listener of a container receives its own copy of an edit. In returned work, typed characters have other positions. */
-const keyOf = ({ path, operation, reason }: UnsentEdit) =>
-    JSON.stringify([path, reason, operation], (name, value: unknown) => (name === "pos1" || name === "pos2" ? undefined : value));
+/* A new data structure gets its id only as returned work. */
+const keyOf = ({ id, path, operation }: UnsentEdit) => (operation === null ? path : id);
 
 class Displays {
     /** By the keys of rejected edits. */
-    readonly edits = new Map<string, Shown[]>();
+    readonly edits = new Map<unknown, Shown>();
     /** How many elements `thalweg-status` show the problems that belong to no control. */
     statuses = 0;
     /** The fields and records that cannot show a value, because another release of the application stores it. */
@@ -122,18 +121,15 @@ export function displaysOf(document: object): Displays {
 export function markShown(document: object, { edits }: Pick<RejectedEdit, "edits">, shown: Shown = { withWork: true }): void {
     const marks = displaysOf(document).edits;
     for (const key of edits.map(keyOf)) {
-        marks.set(key, [...marks.get(key) ?? [], shown]);
+        marks.set(key, marks.get(key) ?? shown);
         if (marks.size > MAX_EDITS) {
             marks.delete(marks.keys().next().value!);
         }
     }
 }
 
-/** Returns the marks of an edit, oldest first. An equal edit can be rejected later without a control, so the status takes each one out. */
-export function marksOf(document: object, edit: UnsentEdit): Shown[] {
-    const { edits } = displaysOf(document);
-    return edits.size > 0 ? edits.get(keyOf(edit)) ?? [] : [];
-}
+/** Returns how a control shows an edit, if one does. */
+export const markOf = (document: object, edit: UnsentEdit): Shown | undefined => displaysOf(document).edits.get(keyOf(edit));
 
 /** Counts a `thalweg-status` until the returned function is called. */
 export function addStatus(document: object): Unsubscribe {

@@ -1,11 +1,18 @@
 // What thalweg-status says about the rows and fields of forms.
 
+import { placesOf } from "../../internal/hooks.js";
+import { originOf } from "../../internal/origin.js";
+import { lastOf, valuesAlong } from "../../stores/places.js";
 import { displaysOf } from "../../stores/shown.js";
-import type { Container } from "../../thalweg.js";
+import type { SharedTree } from "../../thalweg-tree.js";
+import type { Container, EditPlace } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { inWords, titleOf } from "../values.js";
 import type { Notice } from "./notices.js";
-import { wordsOf, type Words } from "./words.js";
+import { without, wordsOf, type Words, type Work } from "./words.js";
+
+/** Returns a name in quotes, shortened to fit a line. */
+export const quoted = (name: string, texts: Messages): string => texts.valueQuoted(name.replace(/^(.{60}).+/su, "$1…"));
 
 /** Returns the notices for the row that was restored last, and for the one that was removed last. */
 export function removalNotices(container: Container, texts: Messages): Notice[] {
@@ -13,18 +20,52 @@ export function removalNotices(container: Container, texts: Messages): Notice[] 
         const rows = [...displaysOf(container).removedRows].filter(({ undo }) => removed === (undo !== undefined));
         return rows.slice(-1).map(({ values, undo }) => {
             const title = titleOf(values);
-            const name = title === undefined ? texts.noticeRow : texts.valueQuoted(title.replace(/^(.{60}).+/su, "$1…"));
+            const name = title === undefined ? texts.noticeRow : quoted(title, texts);
             return {
                 key: `removed ${removed}`,
                 title: removed ? texts.noticeRemoved(name) : texts.noticeRestored(name),
                 text: removed ? texts.noticeUndoRestores : "",
                 words: [],
                 saved: true,
-                undo,
+                offer: undo && { label: texts.noticeUndo, run: undo },
                 dismiss: () => rows.forEach((row) => row.dismiss()),
             };
         });
     });
+}
+
+const inText = (value: unknown, texts: Messages) => (value === true ? texts.valueYes : value === false ? texts.valueNo : String(value ?? "") || "–");
+
+/* Returns the values at a place that controls of this page stand for, with their labels. */
+function fieldsAt(container: Container, part: string, path: EditPlace["path"], value: unknown, texts: Messages): Words[] {
+    const [controls] = displaysOf(container).forms?.controlsOf(part, path.filter((key) => typeof key === "string").join(".")) ?? [];
+    const members = Object.entries(typeof value === "object" ? value ?? {} : {});
+    if (!controls || path.length === 0) {
+        return members.flatMap(([key, member]) => fieldsAt(container, part, [...path, Array.isArray(value) ? 0 : key], member, texts));
+    }
+    const { label = inWords(path.findLast((key) => typeof key === "string") ?? ""), secret } = originOf(controls);
+    return [{ label, text: secret ? "•••" : inText(members.length > 0 ? members.map(([, each]) => each).join(", ") : value, texts) }];
+}
+
+/** Returns the values in returned work that forms have, with their labels, and the rest of that work. */
+export function splitFields(container: Container, work: Work, texts: Messages): readonly [Words[], Work] {
+    const { document, edits } = work;
+    const found = new Map<EditPlace, Words[]>();
+    for (const place of displaysOf(container).forms ? edits.flatMap((edit) => placesOf(document, edit)) : []) {
+        const { action, part, path, value } = place;
+        const isWrite = action === "set" || (typeof path.at(-1) === "string" ? action === "remove" : action === "insert" && place.identifiers);
+        const fields = part !== undefined && isWrite ? fieldsAt(container, part, path, value, texts) : [];
+        if (fields.length > 0) {
+            found.set(place, fields);
+        }
+    }
+    const words = lastOf([...found.keys()]).flatMap((place) => {
+        const part = document.initialObjects[place.part!] as unknown as { structure?: Partial<SharedTree> } & Partial<SharedTree> | undefined;
+        const row = place.path.findLastIndex((key) => typeof key === "number") + 1;
+        const title = row > 0 && !place.inexact ? titleOf(valuesAlong((part?.structure ?? part)?.view?.().root, place)[row]) : undefined;
+        return found.get(place)!.map(({ label, text }) => ({ label: [title !== text && title, label].filter(Boolean).join(": "), text }));
+    });
+    return [words, found.size > 0 ? without(work, (place) => found.has(place)) : work];
 }
 
 /** Returns the unsaved values of a document: those of forms with their labels, and all others. */
@@ -32,7 +73,7 @@ export function unsavedWords(container: Container, texts: Messages): readonly [l
     const fields = displaysOf(container).forms?.unsavedFields() ?? [];
     const labelled = fields.map(({ name, label = inWords(name), row, words }) => ({
         label: [titleOf(row), label].filter(Boolean).join(": "),
-        text: words === true ? texts.valueYes : words === false ? texts.valueNo : words || "–",
+        text: inText(words, texts),
     }));
     const values = fields.flatMap(({ sent }) => sent ?? []);
     const others = wordsOf([{ document: container, edits: container.unsentEdits }]).flatMap((each) => {

@@ -18,7 +18,10 @@ export interface Notice {
     readonly dismiss?: () => unknown;
     /** Gives up edits that could still be saved, so it needs a confirmation. */
     readonly discard?: (() => unknown) | undefined;
-    readonly undo?: (() => void) | undefined;
+    /** A button before that one, such as Undo. */
+    readonly offer?: { readonly label: string; readonly run: () => unknown } | undefined;
+    /** Replaces the word Dismiss. */
+    readonly dismissLabel?: string | undefined;
     /** Whether it is about an edit that has not failed. */
     readonly saved?: boolean;
     readonly reload?: boolean;
@@ -45,7 +48,7 @@ class Card {
     readonly #copy = button("", () => void this.#copyWords());
     readonly #cancel = button("", () => this.#ask(false));
     readonly #main = button("", () => void this.#act(), "", false);
-    readonly #undo = button("", () => this.notice.undo?.(), "primary", false);
+    readonly #offer = button("", () => (this.notice.offer?.run(), this.changed()), "primary", false);
     /* A notice that cannot be dismissed must not cover the page for as long as its cause lasts. */
     readonly #fold = button(icon("M4 6l4 4 4-4"), () => {
         this.#text.hidden = !this.#text.hidden;
@@ -57,7 +60,7 @@ class Card {
     constructor(public notice: Notice, private readonly changed: () => void) {}
 
     render(texts: Messages): void {
-        const { title, document: name, text, words, dismiss, discard, reload, retry, undo } = this.notice;
+        const { title, document: name, text, words, dismiss, discard, reload, retry, offer, dismissLabel = texts.noticeDismiss } = this.notice;
         if (!same(words, this.#shownWords)) {
             [this.#shownWords, this.#state] = [words, "idle"];
             setChildren(this.#words, words.map(({ file, label = file && ((file as Partial<File>).name || texts.noticeFile), text: entered }) =>
@@ -71,14 +74,14 @@ class Card {
         setChildren(this.#message, [this.#title, name !== undefined && this.#document, this.#text]);
         setText(this.#question, asking ? texts.noticeDiscardQuestion : texts.reasonFailed);
         setText(this.#copy, this.#state === "copied" ? texts.noticeCopied : texts.noticeCopy);
-        setText(this.#undo, texts.noticeUndo);
+        setText(this.#offer, offer?.label ?? "");
         setText(this.#cancel, texts.cancel);
-        setText(this.#main, dismiss ? texts.noticeDismiss : discard ? texts.noticeDiscard : retry ? texts.noticeRetry : texts.noticeReload);
+        setText(this.#main, dismiss ? dismissLabel : discard ? texts.noticeDiscard : retry ? texts.noticeRetry : texts.noticeReload);
         this.#main.classList.toggle("thalweg-danger", asking);
         setAttributes(this.#words, { "aria-label": texts.noticeWork });
         // Cancel takes the place of Discard, so that a double click discards nothing.
         setChildren(this.#actions, [(asking || this.#state === "failed") && this.#question, !asking && words.some((each) => each.text) && this.#copy,
-            undo && this.#undo, (dismiss ?? discard ?? retry ?? reload) && this.#main, asking && this.#cancel]);
+            offer && this.#offer, (dismiss ?? discard ?? retry ?? reload) && this.#main, asking && this.#cancel]);
         const open = !this.#text.hidden;
         setAttributes(this.#fold, { "aria-label": texts.noticeDetails, "aria-expanded": String(open) });
         setChildren(this.element, [this.#icon, this.#message, !dismiss && this.#fold,

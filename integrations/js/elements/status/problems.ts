@@ -5,7 +5,7 @@ import { originOf } from "../../internal/origin.js";
 import { INVALID_ROW, LATE_WRITE, violationsOf } from "../../internal/rejections.js";
 import { hasStore } from "../../stores/kept.js";
 import { outdatedForms } from "../../stores/outdated.js";
-import { addStatus, displaysOf, marksOf, type Shown } from "../../stores/shown.js";
+import { addStatus, displaysOf, markOf } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import type { ReturnedValue } from "../../stores/typed.js";
@@ -15,6 +15,7 @@ import type { Messages } from "../messages/index.js";
 import { linkReason, plainReason, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
 import { unsavedWords } from "./forms.js";
+import { isQuestion, itemNotices, unshownIn, type Explain } from "./items.js";
 import type { Notice } from "./notices.js";
 import type { StatusProperties } from "./types.js";
 import { wordsOf, type Work } from "./words.js";
@@ -23,9 +24,10 @@ import { wordsOf, type Work } from "./words.js";
 const REPORTED_ATTEMPTS = 3;
 /* Pages may be deployed before their backend. After this time, the backend may as well have been rolled back. */
 const DEPLOYMENT_MILLIS = 60_000;
+/* The work of a rejection is listed when the service has decided on the later edits, too. That seldom takes longer. */
+const LISTING_MILLIS = 1_500;
 
-/* These outlast an element, and work also outlasts a container. */
-const inControls = new WeakMap<ReturnedWork, { readonly marks: readonly (Shown | undefined)[]; readonly rest: Work }>();
+/* These outlast an element. */
 const problems = new WeakMap<Container, Problems>();
 
 export function problemsOf(container: Container): Problems {
@@ -83,10 +85,11 @@ export function quotaNotice({ full, deferred, unsaved }: Status, texts: Messages
 /** The rejections and the returned work of a container. */
 class Problems {
     #arrived: RejectedEdit[] = [];
-    /* The reasons of the rejections that no control shows, until they are dismissed. */
-    readonly #rejected = new Set<string>();
-    /* The rejections by their reasons, because returned work has neither a code nor a key. */
-    readonly #known = new Map<string, Problem>();
+    /* The rejections that no control shows and whose work is not listed yet, and whether they have waited for it long enough. */
+    readonly #rejected = new Map<RejectedEdit, boolean>();
+    #isFormChanged = false;
+    /* It runs while the user is offered a repetition, which any edit can make impossible. */
+    #stopFollowing: Unsubscribe | undefined;
     #work: readonly ReturnedWork[] = [];
     /* The pending edits while the user may not edit, and so cannot add any. */
     #blocked: Work | undefined;
@@ -104,8 +107,7 @@ class Problems {
             addStatus(container),
             container.onRejectedEdit((rejected) => {
                 this.#arrived.push(rejected);
-                const { edits: _edits, field: _field, ...problem } = rejected;
-                this.#known.set(rejected.reason, problem);
+                this.#isFormChanged ||= rejected.key === "reasonFormChanged";
                 changed();
             }),
             container.on("reconnectScheduled", ({ reason }) => {
@@ -129,19 +131,30 @@ class Problems {
         this.#blocked = readOnly && dirty && connectionState !== "closed" && !("merge" in container)
             ? this.#blocked ?? { document: container, edits: container.unsentEdits } : undefined;
         // A late write is shown as returned work, unless a form takes that over.
-        const isUnshown = ({ edits, code }: RejectedEdit) => code !== LATE_WRITE && !edits.some((edit) => marksOf(this.container, edit).length > 0);
+        const isUnshown = ({ edits, code }: RejectedEdit) => code !== LATE_WRITE && !edits.some((edit) => markOf(container, edit));
         for (const rejected of this.#arrived.splice(0).filter(isUnshown)) {
             if (reasonKeyOf(rejected)) {
                 console.warn(`Thalweg: ${rejected.reason}`);
             }
-            this.#rejected.add(rejected.reason);
+            // A draft keeps its edits, so no work follows.
+            this.#rejected.set(rejected, "merge" in container);
+            setTimeout(() => this.#rejected.has(rejected) && (this.#rejected.set(rejected, true), pageChanged()), LISTING_MILLIS);
         }
-        for (const work of this.#work) {
-            const { marks, rest } = this.#split(work);
-            if (rest.edits.length === 0 && marks.every((mark) => mark?.settled?.())) {
-                // The user has corrected or discarded it in its control. It would otherwise return after each reload.
-                work.dismiss();
+        const items = this.#work.flatMap((work) => work.items);
+        const listed = new Set(this.#rejected.size > 0 ? this.#work.flatMap(({ edits }) => edits.map(({ id }) => id)) : []);
+        for (const rejected of this.#rejected.keys()) {
+            if (!container.dirty && !("merge" in container) || rejected.edits.some(({ id }) => listed.has(id))) {
+                this.#rejected.delete(rejected);
             }
+        }
+        // The user has corrected or discarded these in their controls. They would otherwise return after each reload.
+        items.filter((item) => unshownIn(container, item).length === 0 && item.edits.every((edit) => markOf(container, edit)!.settled?.()))
+            .forEach((item) => item.dismiss());
+        if (items.some(isQuestion)) {
+            this.#stopFollowing ??= container.on("changed", pageChanged);
+        } else {
+            this.#stopFollowing?.();
+            this.#stopFollowing = undefined;
         }
     }
 
@@ -160,9 +173,10 @@ class Problems {
     /** Returns the notices without changing anything. */
     notices(status: Status, texts: Messages, describe: StatusProperties["describe"]): (Notice | false)[] {
         const { returnedValues = [], replaced, full } = status;
-        const explain = (problem: Problem) => {
-            const reason = problem.code === INVALID_ROW ? this.#invalidRow(problem, texts) : plainReason(problem, texts);
-            return describe?.({ ...problem, reason }) ?? reason;
+        const explain: Explain = (problem, wording) => {
+            const reason = wording ?? (problem.code === INVALID_ROW ? this.#invalidRow(problem, texts) : plainReason(problem, texts));
+            const { code, key, arguments: values } = problem;
+            return describe?.({ reason, code, ...key !== undefined && { key, arguments: values } }) ?? reason;
         };
         return [
             this.#suspended && { key: "suspended", title: texts.statusOffline, text: texts.reasonSuspended, words: [] },
@@ -184,7 +198,7 @@ class Problems {
     }
 
     #needsReload(): boolean {
-        return displaysOf(this.container).otherFormats.size > 0 || [...this.#known.values()].some((each) => reasonKeyOf(each) === "reasonFormChanged");
+        return displaysOf(this.container).otherFormats.size > 0 || this.#isFormChanged;
     }
 
     #invalidRow(problem: Problem, texts: Messages): string {
@@ -249,47 +263,15 @@ class Problems {
         };
     }
 
-    /* Returns one notice for each reason, however many rejections and pieces of work have it. */
-    #returned(texts: Messages, explain: (problem: Problem) => string): Notice[] {
-        const textOf = (reason: string) => explain(this.#known.get(reason) ?? { reason });
-        const groups = new Map<string, { reasons: Set<string>; work: ReturnedWork[] }>();
-        const add = (reasons: readonly string[], ...work: ReturnedWork[]) => {
-            // An edit that has only needed a rejected one has the same cause.
-            const causes = reasons.filter((reason) => reasonKeyOf({ reason }) !== "reasonDependent");
-            const text = [...new Set((causes.length > 0 ? causes : reasons).map(textOf))].join("\n");
-            const group = groups.get(text) ?? groups.set(text, { reasons: new Set(), work: [] }).get(text)!;
-            reasons.forEach((reason) => group.reasons.add(reason));
-            group.work.push(...work);
-        };
-        for (const work of this.#work) {
-            const { marks, rest } = inControls.get(work)!;
-            if (rest.edits.length > 0) {
-                add([...new Set(work.edits.filter((_, i) => !marks[i]).map(({ reason }) => reason))], work);
-            }
-        }
-        this.#rejected.forEach((reason) => [...groups.values()].some(({ reasons }) => reasons.has(reason)) || add([reason]));
-        return [...groups].map(([text, { reasons, work }]) => {
-            // Such an edit was saved, but may have had another effect than its author intended.
-            const doubtful = reasons.size > 0 && [...reasons].every((reason) => reasonKeyOf({ reason }) === "reasonConflict");
-            return {
-                key: `returned ${text}`,
-                title: doubtful ? texts.noticeCheck : texts.noticeNotSaved,
-                text,
-                words: wordsOf(work.map((each) => inControls.get(each)!.rest).filter(({ edits }) => !doubtful || edits.some(({ operation }) => operation))),
-                dismiss: () => {
-                    reasons.forEach((reason) => this.#rejected.delete(reason));
-                    work.forEach((each) => each.dismiss());
-                },
-            };
-        });
-    }
-
-    /* Separates the edits whose values are back in their controls from the rest. */
-    #split(work: ReturnedWork) {
-        if (!inControls.has(work)) {
-            const marks = work.edits.map((edit) => marksOf(this.container, edit).shift());
-            inControls.set(work, { marks, rest: { document: work.document, edits: work.edits.filter((_, i) => !marks[i]?.withWork) } });
-        }
-        return inControls.get(work)!;
+    #returned(texts: Messages, explain: Explain): Notice[] {
+        const notices = itemNotices(this.container, this.#work, texts, explain);
+        const waiting = [...this.#rejected].filter(([, isDue]) => isDue).map(([rejected]) => [rejected, explain(rejected)] as const);
+        return [...notices, ...[...new Set(waiting.map(([, text]) => text))].filter((text) => !notices.some((each) => each.text === text)).map((text) => ({
+            key: `returned ${text}`,
+            title: texts.noticeNotSaved,
+            text,
+            words: [],
+            dismiss: () => waiting.forEach(([rejected, own]) => own === text && this.#rejected.delete(rejected)),
+        }))];
     }
 }

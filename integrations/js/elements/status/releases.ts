@@ -1,19 +1,18 @@
 // What thalweg-status says about a form that a deployment has changed.
 
+import { placesOf } from "../../internal/hooks.js";
 import { dismissMisfits, misfitsOf, outdatedForms } from "../../stores/outdated.js";
-import { TreeEdits } from "../../stores/tree-edits.js";
 import type { Container, UnsentEdit } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { inWords } from "../values.js";
 import type { Notice } from "./notices.js";
 import { wordsOf, type Words } from "./words.js";
 
-/* The tree no longer has the value, so only the operation tells what it was, and for which field. */
+/* The tree no longer has the value, so only the edit tells what it was, and for which field. */
 function wordsOfMisfit(document: Container, edit: UnsentEdit, texts: Messages): Words {
-    const keys = [...JSON.stringify(edit.operation).matchAll(/"fieldKey":"(?!rootFieldKey")([^"\\]+)"/g)];
-    const choice = new TreeEdits(undefined, edit.operation === null ? [] : [edit.operation]).values.find((value) => typeof value === "boolean");
+    const { path = [], value } = placesOf(document, edit).at(-1) ?? {};
     const text = wordsOf([{ document, edits: [edit] }]).map((each) => each.text).join("\n").trim();
-    return { label: inWords(keys.at(-1)?.[1] ?? ""), text: text || (choice === undefined ? "–" : choice ? texts.valueYes : texts.valueNo) };
+    return { label: inWords(path.findLast((key) => typeof key === "string") ?? ""), text: text || (typeof value !== "boolean" ? "–" : value ? texts.valueYes : texts.valueNo) };
 }
 
 export function releaseNotices(container: Container, isMain: boolean, texts: Messages): (Notice | false)[] {

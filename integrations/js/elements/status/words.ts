@@ -1,10 +1,11 @@
 // Finds what a user has entered in edits that the document lacks.
 
 import { MARKER } from "../../internal/blocks.js";
-import { placeOf } from "../../internal/hooks.js";
+import { placeOf, placesOf } from "../../internal/hooks.js";
 import { rememberedFile } from "../../stores/files.js";
+import { isElement, isInText } from "../../stores/places.js";
 import { affectedBy } from "../../stores/returned.js";
-import type { Container, UnsentEdit } from "../../thalweg.js";
+import type { Container, EditPlace, UnsentEdit } from "../../thalweg.js";
 import { bodyOf, isHandle, isResolution, memberOf, titleOf } from "../values.js";
 
 export interface Work {
@@ -25,6 +26,20 @@ const found = new WeakMap<Work, readonly Words[]>();
 /* The root of a tree is no row whose title would tell where the work was. */
 const isInside = (node: object) => placeOf(node).parent !== undefined;
 const valueOf = ({ operation }: UnsentEdit) => memberOf(memberOf(operation, "value"), "value");
+
+const isRearranged = (place: EditPlace) => isElement(place) && place.action !== "insert";
+
+/** Returns work without some places, and without the edits that have no others. */
+export function without({ document, edits }: Work, test: (place: EditPlace) => boolean): Work {
+    return {
+        document,
+        edits: edits.flatMap((edit) => {
+            const all = placesOf(document, edit);
+            const places = all.filter((place) => !test(place));
+            return places.length === all.length ? edit : places.length > 0 ? { ...edit, places } : [];
+        }),
+    };
+}
 
 /* The content of a new string is in no operation. */
 function newTextAt(document: Container, url: string): string | undefined {
@@ -61,8 +76,11 @@ function find({ document, edits }: Work): Words[] {
         && !isResolution(valueOf(edit)) && memberOf(edit.operation, "type") !== "act");
     return [
         ...[...new Set(others.map(({ path }) => path))].map((path) => {
-            const { words, nodes } = affectedBy({ document, edits: others.filter((edit) => edit.path === path) });
-            const titles = new Set(nodes.filter(isInside).map(titleOf).filter((title) => title !== undefined && !words.includes(title)));
+            const own = others.filter((edit) => edit.path === path);
+            // The user knows such an edit by its element, and not by the node that has the array.
+            const elements = own.flatMap((edit) => placesOf(document, edit)).filter(isRearranged).map(({ value }) => value);
+            const { words, nodes } = affectedBy(without({ document, edits: own }, isRearranged));
+            const titles = new Set([...nodes.filter(isInside), ...elements].map(titleOf).filter((title) => title !== undefined && !words.includes(title)));
             return { label: [...titles].join(", "), text: words.join("\n") };
         }),
         ...[...added.values(), ...edits.map((edit) => bodyOf(valueOf(edit)))].flatMap((text) => (text ? [{ text }] : [])),
@@ -71,16 +89,17 @@ function find({ document, edits }: Work): Words[] {
 }
 
 /* Returns the characters of work that consists only of typing at one place. */
-function typingIn({ edits }: Work): { path: string; start: number; text: string } | undefined {
-    const start = memberOf(edits[0]?.operation, "pos1");
+function typingIn({ document, edits }: Work): { path: string; start: number; text: string } | undefined {
+    const start = edits[0] && placesOf(document, edits[0])[0]?.path[0];
     let text = "";
-    for (const { path, operation } of edits) {
-        const segment = memberOf(operation, "seg");
-        const typed = memberOf(segment, "text") ?? segment;
-        if (typeof typed !== "string" || path !== edits[0]!.path || memberOf(operation, "pos1") !== Number(start) + text.length) {
+    for (const edit of edits) {
+        const [place, more] = placesOf(document, edit);
+        // A marker has the place of a line break.
+        if (!place || more || !isInText(place) || typeof place.value !== "string" || place.value === "\n"
+            || edit.path !== edits[0]!.path || place.path[0] !== Number(start) + text.length) {
             return undefined;
         }
-        text += typed;
+        text += place.value;
     }
     return typeof start === "number" ? { path: edits[0]!.path, start, text } : undefined;
 }

@@ -1,5 +1,5 @@
 import { activeElement, isActive, refocus } from "../../internal/focus.js";
-import { workHooksOf } from "../../internal/hooks.js";
+import { asSecret, workHooksOf } from "../../internal/hooks.js";
 import { sameJson } from "../../internal/json.js";
 import { isSecret } from "../../internal/secrets.js";
 import type { Kept } from "../../stores/kept.js";
@@ -484,7 +484,7 @@ export abstract class Field extends FieldBase {
         // During the edit, the controls show its value, which then counts as seen.
         const { seen } = this.#state;
         this.writing = true;
-        const problem = this.scope.attempt(this.name, edit);
+        const problem = this.scope.attempt(this.name, this.controls.some(isSecret) ? () => asSecret(this.scope.container, edit) : edit);
         this.writing = false;
         if (!problem) {
             this.#wrote(text, seen);

@@ -16,8 +16,6 @@ export const DISMISS = formProblem("dismiss", "formDismiss");
 export const OTHER_INVALID = formProblem(INVALID_ROW, "formOtherInvalid");
 /** The code with which a constraint or a hook of a linked table refuses a value. */
 export const INVALID_VALUE = "row-invalid-value";
-/** The reason of a late write. Returned work has no code. */
-export const LATE_SENTENCE = "Another user has changed this value in the meantime";
 export const SAVE_WAITING = formProblem("save-waiting", "formSaveWaiting");
 export const REMOVE_FOR_GOOD = formProblem("confirm", "formRemoveForGood");
 export const SAVE = formProblem("save", "formSave");

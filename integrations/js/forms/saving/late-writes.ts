@@ -1,12 +1,12 @@
 // Asks about the late writes of an earlier page. This page has not made them, so only their returned work tells what they were.
 
+import { LATE_WRITE } from "../../internal/rejections.js";
 import { soon } from "../../internal/soon.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import type { SharedTree } from "../../thalweg-tree.js";
 import type { Container, ReturnedWork, UnsentEdit } from "../../thalweg.js";
 import type { Field } from "../field/field.js";
 import { isEditOf, mayStore, touches, writesOf, type Path } from "../model/operations.js";
-import { LATE_SENTENCE } from "../model/problems.js";
 import { isNode, snapshot } from "../model/sources.js";
 
 const keyOf = ({ path, operation }: UnsentEdit) => JSON.stringify([path, operation]);
@@ -48,7 +48,7 @@ export class LateWrites {
 
     watch(): Unsubscribe {
         return this.container.watchReturnedWork((all) => {
-            this.#work = all.filter(({ edits }) => edits.some(({ reason }) => reason === LATE_SENTENCE));
+            this.#work = all.filter(({ edits }) => edits.some(({ code }) => code === LATE_WRITE));
             this.offerSoon();
         });
     }
@@ -66,7 +66,7 @@ export class LateWrites {
             const edits = work.edits.filter((edit) => found && isOpen(edit) && isEditOf(edit, source.structure)
                 && writesOf(edit.operation).some((write) => touches(write, found.path)));
             if (edits.some(({ operation }) => mayStore(operation, found!.value))
-                && field.takeBack(found!.value, edits.some(({ reason }) => reason === LATE_SENTENCE))) {
+                && field.takeBack(found!.value, edits.some(({ code }) => code === LATE_WRITE))) {
                 this.note(edits);
             }
         }

@@ -154,10 +154,48 @@ class StatusAndHistoryIT extends OrderForms {
         assertThat(notice).containsText("bow saw");
         page.keyboard().press("Escape");
         assertThat(notice)
-                .containsText(new String[] {"Another user deleted what you were editing.bow saw", "Quantity77"});
+                .containsText(new String[] {OrderPage.BOB + " has deleted what you were editing.", "Quantity77"});
         assertThat(page.locator(".thalweg-returned")).hasCount(0);
         run("$('thalweg-status').remove()");
         assertThat(page.locator(".thalweg-returned")).containsText("77");
+    }
+
+    @Test
+    void aLateRemovalNamesItsRowAndTheColleagueAndIsRepeatedByOneClick() {
+        visit(WRITER, "");
+        loseRemoval();
+        assertThat(notice).containsText(OrderPage.BOB + " has changed “drill”");
+        assertThat(button("Keep")).isVisible();
+
+        page.reload();
+        assertThat(notice).containsText(OrderPage.BOB + " has changed “drill”");
+        button("Remove anyway").click();
+
+        assertThat(state).hasText("Saved");
+        assertThat(notice).hasCount(0);
+        page.waitForFunction("!bob.order.lines.some(({ article }) => article === 'drill')");
+    }
+
+    @Test
+    void anItemThatThePageTakesOverHasNoNotice() {
+        visit(WRITER, "");
+        run("ada.container.watchReturnedWork(([work]) => (window.item = work?.items[0])?.takeOver())");
+        loseRemoval();
+        page.waitForFunction("window.item?.takenOver");
+
+        assertEquals("late-removal remove drill",
+                page.evaluate("[item.code, item.target.action, item.target.value.article].join(' ')"));
+        assertThat(state).hasText("Saved");
+        assertThat(notice).hasCount(0);
+        run("item.dismiss()");
+        assertEquals(0, returnedWork());
+    }
+
+    private void loseRemoval() {
+        run("ada.order.lines[0].article = 'drill'; await ada.container.synced()");
+        run("ada.container.disconnect(); ada.order.lines.removeAt(0)");
+        asBob("bob.order.lines[0].count = 9");
+        run("ada.container.connect()");
     }
 
     @Test

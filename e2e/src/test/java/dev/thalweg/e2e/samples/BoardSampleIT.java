@@ -593,7 +593,7 @@ class BoardSampleIT {
 
     private void getWorkBack() throws IOException {
         Locator returned = notices(owner);
-        assertThat(returned).containsText("Another user deleted what you were editing");
+        assertThat(returned).containsText(" has deleted what you were editing");
         check(owner, "returned");
         assertThat(status(owner)).hasText("Some changes were not saved");
         owner.reload();
