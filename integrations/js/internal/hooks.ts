@@ -83,7 +83,16 @@ export const setAround = (container: object, method: "synced" | "merge", around:
 
 interface EditHooks {
     setSecret(secret: boolean): void;
+    /** Returns what the ids of edits begin with, and the number of the last one. */
+    lastId(): readonly [origin: string, number: number];
     placesOf(edit: UnsentEdit): readonly EditPlace[];
+}
+
+/** Returns a function that lists the ids of the edits which have been made since this call. */
+export function recordIds(container: object): () => string[] {
+    const hooks = hookOf<EditHooks>(container, "thalweg.edits")!;
+    const [origin, before] = hooks.lastId();
+    return () => Array.from({ length: hooks.lastId()[1] - before }, (_, i) => origin + String(before + i + 1));
 }
 
 /** Runs edits that write a secret. No returned work has their values. */

@@ -1,5 +1,5 @@
 import { activeElement, isActive, refocus } from "../../internal/focus.js";
-import { asSecret, workHooksOf } from "../../internal/hooks.js";
+import { asSecret, recordIds, workHooksOf } from "../../internal/hooks.js";
 import { sameJson } from "../../internal/json.js";
 import { isSecret } from "../../internal/secrets.js";
 import type { Kept } from "../../stores/kept.js";
@@ -248,13 +248,14 @@ export abstract class Field extends FieldBase {
         const { value } = this.entered()!;
         // Another field may have created the object with this value.
         if (!sameJson(snapshot(value), snapshot(slot.get()))) {
-            write(slot, value, (name) => this.#companion(name)?.entered());
+            this.#guarded(slot, () => write(slot, value, (name) => this.#companion(name)?.entered()));
         }
     }
 
-    endStaged(written: boolean): void {
-        if (written) {
-            this.#wrote(this.text);
+    /** @param ids those of the group's edits, unless that has failed */
+    endStaged(ids: readonly string[] | undefined): void {
+        if (ids) {
+            this.#wrote(this.text, ids);
             this.advance({ type: "written", problem: undefined });
         }
         this.refresh();
@@ -449,6 +450,7 @@ export abstract class Field extends FieldBase {
         const { container, page, source } = this.scope;
         // A new object also gets the values that have waited for it, and a rejection must return these, too.
         const included = new Map<Field, string>();
+        const ids = recordIds(container);
         const edit = () => write(slot, value, (name) => {
             const field = this.#companion(name);
             const entered = field?.question ? undefined : field?.entered();
@@ -468,7 +470,14 @@ export abstract class Field extends FieldBase {
         } else {
             edit();
         }
-        included.forEach((text, field) => field.#wrote(text));
+        included.forEach((text, field) => field.#wrote(text, ids()));
+    }
+
+    /* Keeps a secret out of returned work. A new object also gets the values of other fields. */
+    #guarded(slot: Slot | undefined, edit: () => void): void {
+        const { container, page, source } = this.scope;
+        const fields = [this, ...slot?.missing ? page.unsaved.typedOf(source.value) : []];
+        return fields.some(({ controls }) => controls.some(isSecret)) ? asSecret(container, edit) : edit();
     }
 
     #retry(): void {
@@ -483,23 +492,24 @@ export abstract class Field extends FieldBase {
     protected edit(edit: () => void, text: string | undefined): Problem | undefined {
         // During the edit, the controls show its value, which then counts as seen.
         const { seen } = this.#state;
+        const ids = recordIds(this.scope.container);
         this.writing = true;
-        const problem = this.scope.attempt(this.name, this.controls.some(isSecret) ? () => asSecret(this.scope.container, edit) : edit);
+        const problem = this.scope.attempt(this.name, () => this.#guarded(this.slot(), edit));
         this.writing = false;
         if (!problem) {
-            this.#wrote(text, seen);
+            this.#wrote(text, ids(), seen);
         }
         return problem;
     }
 
-    #wrote(text: string | undefined, seen = this.#state.seen): void {
+    #wrote(text: string | undefined, ids: readonly string[], seen = this.#state.seen): void {
         const { container, page } = this.scope;
         if (this.controls.some(isSecret)) {
             workHooksOf(container)?.keepNothing?.();
         }
         const value = snapshot(this.slot()?.get());
         this.advance({ type: "sent", value });
-        page.pending.editOf(this).add({ text, value, chosen: this.chosen, seen });
+        page.pending.editOf(this).add({ text, value, chosen: this.chosen, seen, ids });
         page.wrote(this);
     }
 

@@ -1,32 +1,6 @@
-// Finds the places that encoded operations write. It uses neither the page nor the document.
+// Compares the places of edits with the fields of forms. It uses neither the page nor the document.
 
-import { sameJson } from "../../internal/json.js";
-import type { UnsentEdit } from "../../thalweg.js";
-
-/* Fluid's encoding of a tree's changes, as far as it is read here. */
-interface NodeChange {
-    readonly fieldChanges?: readonly FieldChange[];
-}
-
-interface FieldChange {
-    readonly fieldKey: string;
-    readonly fieldKind: string;
-    readonly change: unknown;
-}
-
-interface Mark {
-    readonly count: number;
-    readonly effect?: object;
-    readonly cellId?: unknown;
-    readonly changes?: NodeChange;
-}
-
-interface Operation {
-    readonly changeset?: readonly { readonly data?: { readonly changes: readonly FieldChange[] } }[];
-    /** Those of maps and directories. */
-    readonly key?: string;
-    readonly path?: string;
-}
+import type { EditPlace, UnsentEdit } from "../../thalweg.js";
 
 /** The stored keys that lead to a value, with the indexes of rows as numbers. */
 export type Path = readonly (string | number)[];
@@ -35,39 +9,14 @@ export type Path = readonly (string | number)[];
 export interface Write {
     readonly path: Path;
     readonly isList: boolean;
+    readonly place: EditPlace;
 }
 
-function writesIn({ fieldChanges = [] }: NodeChange, parent: Path): Write[] {
-    return fieldChanges.flatMap(({ fieldKey, fieldKind, change }) => {
-        // The elements of an array are in the field without a name.
-        const below = (index: number, inner: NodeChange = {}) => writesIn(inner, [...parent, fieldKey === "" ? index : fieldKey]);
-        if (fieldKind === "Sequence") {
-            let next = 0;
-            return (change as Mark[]).flatMap(({ count, effect, cellId, changes }) => {
-                const index = next;
-                next += cellId === undefined ? count : 0;
-                return [...effect ? [{ path: parent, isList: true }] : [], ...below(index, changes)];
-            });
-        }
-        if (Array.isArray(change)) {
-            return (change as [number, NodeChange][]).flatMap(([index, inner]) => below(index, inner));
-        }
-        const { r: replacement, c: children = [] } = change as { r?: unknown; c?: [unknown, NodeChange][] };
-        return [...replacement ? [{ path: [...parent, fieldKey], isList: false }] : [],
-            ...children.flatMap(([, inner]) => below(0, inner))];
-    });
-}
-
-/** Returns what an operation of a tree, a map or a directory writes. The indexes are those of the moment at which it was made. */
-export function writesOf(operation: unknown): Write[] {
-    const { changeset = [], key, path = "" } = (operation ?? {}) as Operation;
-    if (key !== undefined) {
-        return [{ path: [...path.split("/").filter(Boolean), key], isList: false }];
-    }
-    // Each path begins with the field that has the root.
-    return changeset.flatMap(({ data }) => writesIn({ fieldChanges: data?.changes ?? [] }, []))
-        .map((write) => ({ ...write, path: write.path.slice(1) }));
-}
+/** Returns what the places of an edit write. */
+export const writesOf = (places: readonly EditPlace[]): Write[] => places.map((place) => {
+    const isList = typeof place.path.at(-1) === "number";
+    return { path: isList ? place.path.slice(0, -1) : place.path, isList, place };
+});
 
 /** @param inAnyRow whether indexes need not be the same */
 export const startsWith = (path: Path, start: Path, inAnyRow: boolean): boolean =>
@@ -79,13 +28,3 @@ export const touches = (write: Write, path: Path, inAnyRow = false): boolean =>
 
 /** Whether an edit is one of a data structure. That of a node which was never in a tree is unknown. */
 export const isEditOf = ({ path }: UnsentEdit, structure: string): boolean => structure === "" || path.endsWith(`/${structure}`);
-
-/** Whether an encoded operation has a value or a member name anywhere in it. */
-export function mentions(json: unknown, value: unknown): boolean {
-    return sameJson(json, value) || typeof json === "object" && json !== null
-        && Object.entries(json).some(([name, member]) => name === value || mentions(member, value));
-}
-
-/** Whether an operation may store a value. It does not have an empty one, nor the whole of a list. */
-export const mayStore = (operation: unknown, value: unknown): boolean =>
-    value === undefined || typeof value === "object" || mentions(operation, value);

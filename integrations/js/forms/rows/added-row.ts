@@ -1,11 +1,11 @@
-import { isObject } from "../../internal/json.js";
+import { placesOf } from "../../internal/hooks.js";
 import type { Kept } from "../../stores/kept.js";
 import type { WaitingWork } from "../../stores/shown.js";
 import { watch } from "../../stores/values.js";
 import type { RejectedEdit } from "../../thalweg.js";
 import type { Form } from "../form.js";
-import { isEditOf, mayStore, startsWith, touches, writesOf } from "../model/operations.js";
-import { copierOf, identifierOf, isNode } from "../model/sources.js";
+import { isEditOf, startsWith, writesOf } from "../model/operations.js";
+import { copierOf } from "../model/sources.js";
 import type { Entered } from "./new-row.js";
 import type { Rows } from "./rows.js";
 
@@ -19,14 +19,13 @@ export class AddedRow implements WaitingWork {
     value!: Kept;
     /** What it had in the controls of `data-new-row`. */
     entered: Entered | undefined;
-    /* Those that it was added with. Operations have an identifier in another form. */
-    readonly #values: readonly unknown[];
 
-    /** @param index its place when it was added */
-    constructor(readonly list: Rows, readonly form: Form, readonly index: number) {
+    /**
+     * @param index its place when it was added
+     * @param ids those of the edits that have added it
+     */
+    constructor(readonly list: Rows, readonly form: Form, readonly index: number, readonly ids: readonly unknown[]) {
         const { source, page } = form;
-        const identifier = isNode(source.value) ? identifierOf(source.value) : undefined;
-        this.#values = Object.values(source.value).filter((value) => value !== identifier && !isObject(value));
         const remember = () => {
             this.copy = copierOf(source.value);
             this.value = { name: list.name, text: form.words() };
@@ -55,7 +54,7 @@ export class AddedRow implements WaitingWork {
 
     /** Returns whether a rejection has taken back this row, and only its edits with it. */
     isRejectedBy({ edits, code }: RejectedEdit): boolean {
-        const { source } = this.list.form;
+        const { container, source } = this.list.form;
         const path = source.storedPath(this.list.name);
         // With this code, a linked table has the row already, and adding it again would double it.
         if (code === "row-exists" || !this.form.source.removed() || source.removed()
@@ -63,9 +62,8 @@ export class AddedRow implements WaitingWork {
             return false;
         }
         // A missing list is created first.
-        const index = edits.findIndex(({ operation }) => writesOf(operation).some((write) => write.isList && touches(write, path, true)));
-        const later = edits.slice(index + 1).flatMap(({ operation }) => writesOf(operation));
-        return index >= 0 && this.#values.every((value) => mayStore(edits[index]!.operation, value))
-            && later.every((write) => this.isCorrected && write.path.length > path.length && startsWith(write.path, path, true));
+        const index = edits.findLastIndex(({ id }) => this.ids.includes(id));
+        const later = writesOf(edits.slice(index + 1).flatMap((edit) => placesOf(container, edit)));
+        return index >= 0 && later.every((write) => this.isCorrected && write.path.length > path.length && startsWith(write.path, path, true));
     }
 }

@@ -1,5 +1,6 @@
 // Repeats a template for the elements of an array node.
 
+import { recordIds } from "../../internal/hooks.js";
 import { acceptClick } from "../../internal/clicks.js";
 import { invalidArgument } from "../../internal/errors.js";
 import { activeElement, refocus } from "../../internal/focus.js";
@@ -307,13 +308,14 @@ export class Rows {
 
     #insert(content: unknown, position = Infinity): AddedRow | undefined {
         const index = Math.min(position, this.#array?.length ?? 0);
+        const ids = recordIds(this.form.container);
         if (this.#array) {
             this.#array.insertAt(index, content);
         } else {
             this.form.container.edit(() => this.form.source.slot(this.name)?.set([content]));
         }
         const row = this.#rows.get(this.#array?.[index]);
-        const added = row && new AddedRow(this, row, index);
+        const added = row && new AddedRow(this, row, index, ids());
         this.form.page.pending.set(row?.source.value, added);
         return added;
     }

@@ -1,5 +1,6 @@
 // Buttons that store their value in a field, such as the next status of a workflow.
 
+import { recordIds } from "../../internal/hooks.js";
 import { acceptClick } from "../../internal/clicks.js";
 import { all } from "../../stores/store.js";
 import { setAttribute, setEnabled } from "../browser/marks.js";
@@ -139,8 +140,9 @@ export class Buttons {
             if ("problem" in parsed) {
                 throw new TypeError(`the value of its button must be a boolean, was "${button.value}"`);
             }
+            const ids = recordIds(form.container);
             slot.set(parsed.value);
-            form.page.pending.set(button, { kind: "button", name, value: parsed.value });
+            form.page.pending.set(button, { kind: "button", ids: [...form.page.pending.of("button", button)?.ids ?? [], ...ids()] });
         });
         if (problem) {
             form.page.report(problem);

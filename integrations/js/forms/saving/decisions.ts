@@ -8,7 +8,7 @@ import { displaysOf, markShown, type Outcome, type WaitingWork } from "../../sto
 import { all, type Unsubscribe } from "../../stores/store.js";
 import type { Container, RejectedEdit, UnsentEdit } from "../../thalweg.js";
 import type { Field } from "../field/field.js";
-import { isEditOf, mentions } from "../model/operations.js";
+import { isEditOf } from "../model/operations.js";
 import { problemOf } from "../model/problems.js";
 import { endsWithName, route, type Action, type Candidate, type Facts } from "../model/rejections.js";
 import type { Page } from "../page.js";
@@ -86,8 +86,7 @@ export class Decisions {
         const fields = new Set([...pending.all("field").map(({ field }) => field), ...this.fields]);
         const candidates = Array.from(fields, (field) => this.#candidateOf(field, rejected));
         const reverted = candidates.filter((each) => each.reverted).map(({ field }) => field);
-        const isClicked = ({ operation }: UnsentEdit) =>
-            pending.all("button").some(({ name, value }) => mentions(operation, name.split(".").at(-1)) && mentions(operation, value));
+        const isClicked = ({ id }: UnsentEdit) => pending.all("button").some(({ ids }) => ids.includes(id));
         const problem = problemOf(rejected);
         return {
             // Only the merge of a draft sends its edits again.

@@ -2,6 +2,7 @@
 
 import { acceptClick } from "../../internal/clicks.js";
 import { activeElement } from "../../internal/focus.js";
+import { recordIds } from "../../internal/hooks.js";
 import { afterPress } from "../../internal/press.js";
 import { INVALID_ROW } from "../../internal/rejections.js";
 import { SEND_FAILED } from "../../internal/sending.js";
@@ -263,13 +264,14 @@ export class Group {
         }
         const fields = this.writing = kept.filter((field) => field.typed);
         const first = fields[0] ?? [...rows.values()].map(({ form, name }) => ({ scope: form, name }))[0];
+        const ids = recordIds(container);
         const problem = [...rows.values()].some(({ form, name }) => !form.allows(name)) ? BLOCKED
             : first?.scope.attempt(first.name, () => container.edit(() => {
                 fields.forEach((field) => field.storeStaged());
                 rows.forEach((list, node) => list.removeNode(node));
             }));
         this.writing = [];
-        fields.forEach((field) => field.endStaged(!problem));
+        fields.forEach((field) => field.endStaged(problem ? undefined : ids()));
         if (problem) {
             return this.#show(problem);
         }

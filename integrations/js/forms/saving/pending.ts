@@ -22,8 +22,8 @@ type Item =
     | FieldEdit
     | Save
     | AddedRow
-    /** The value of a button with `data-set`. Its rejection leaves nothing to give back. */
-    | { readonly kind: "button"; readonly name: string; readonly value: unknown };
+    /** The edits of a button with `data-set`. Their rejection leaves nothing to give back. */
+    | { readonly kind: "button"; readonly ids: readonly unknown[] };
 
 type ItemOf<Kind> = Extract<Item, { kind: Kind }>;
 

@@ -1,7 +1,8 @@
+import { placesOf } from "../../internal/hooks.js";
 import { sameJson } from "../../internal/json.js";
 import type { RejectedEdit, UnsentEdit } from "../../thalweg.js";
 import type { Field } from "../field/field.js";
-import { isEditOf, mayStore, touches, writesOf } from "../model/operations.js";
+import { isEditOf, touches, writesOf } from "../model/operations.js";
 import type { Candidate } from "../model/rejections.js";
 import { snapshot } from "../model/sources.js";
 import type { Problem } from "../options.js";
@@ -14,17 +15,8 @@ export interface Sent {
     readonly chosen: boolean;
     /** The stored values that the user knew of. */
     readonly seen: readonly unknown[];
-}
-
-/** Returns those of some pending or rejected edits that may have written a field, whose values were the given ones. */
-export function editsOf(field: Field, edits: readonly UnsentEdit[], values: readonly unknown[]): UnsentEdit[] {
-    const { name, string, scope: { source, page } } = field;
-    const own = edits.filter((edit) => isEditOf(edit, string ?? source.structure));
-    const path = source.storedPath(name);
-    // Operations have the indexes of their time, so only the value then tells the rows of a list apart.
-    const inAnyRow = page.lists.mayHaveMoved(source.value);
-    return string !== undefined ? own : own.filter(({ operation }) => writesOf(operation).some((write) => touches(write, path, inAnyRow))
-        && (!inAnyRow || values.some((value) => mayStore(operation, value))));
+    /** Those of its operations. */
+    readonly ids: readonly unknown[];
 }
 
 /** The edits of one field on which the service has not decided yet. */
@@ -35,14 +27,14 @@ export class FieldEdit {
     repetition: "sent" | "discarded" | undefined;
     /** The problem that the value had, if the edit of another field has sent it again. */
     retriedAfter: Problem | undefined;
-    /* The values of the earlier edits. */
-    readonly #corrected: unknown[] = [];
+    /* The ids of each earlier edit. */
+    readonly #corrected: Sent["ids"][] = [];
 
     constructor(readonly field: Field) {}
 
     add(sent: Sent): void {
         if (this.latest && sent.text !== undefined) {
-            this.#corrected.push(this.latest.value);
+            this.#corrected.push(this.latest.ids);
         }
         this.latest = { ...sent, seen: [...new Set([...this.latest?.seen ?? [], ...sent.seen])] };
         this.repetition = this.retriedAfter = undefined;
@@ -52,10 +44,21 @@ export class FieldEdit {
         return this.latest !== undefined && sameJson(value, this.latest.value);
     }
 
+    /** Returns those of some pending or rejected edits that have written the field. */
+    among(edits: readonly UnsentEdit[]): UnsentEdit[] {
+        const { name, string, scope: { container, source, page } } = this.field;
+        const own = this.latest ? edits.filter((edit) => isEditOf(edit, string ?? source.structure)) : [];
+        const ids = new Set([this.latest?.ids, ...this.#corrected].flat());
+        const [path, mayHaveMoved] = [source.storedPath(name), page.lists.mayHaveMoved(source.value)];
+        // An undo is no edit of the field, so only its path tells. That may be another row's if rows have moved.
+        return string !== undefined ? own : own.filter((edit) => (!mayHaveMoved || ids.has(edit.id))
+            && writesOf(placesOf(container, edit)).some((write) => touches(write, path, mayHaveMoved)));
+    }
+
     /** Returns what a rejection has to do with these edits. */
     factsOf(rejected: RejectedEdit): Partial<Candidate> {
         const { latest, repetition, retriedAfter, field } = this;
-        const edits = latest ? editsOf(field, rejected.edits, [latest.value, ...this.#corrected]) : [];
+        const edits = this.among(rejected.edits);
         return {
             edits,
             reverted: edits.length > 0 && (latest!.text === undefined
@@ -73,7 +76,7 @@ export class FieldEdit {
     }
 
     #indexOfCorrected({ edits }: RejectedEdit): number {
-        return this.#corrected.findIndex((value) =>
-            editsOf(this.field, edits, [value]).some(({ operation }) => mayStore(operation, value)));
+        const rejected = new Set<unknown>(edits.map(({ id }) => id));
+        return this.#corrected.findIndex((ids) => ids.some((id) => rejected.has(id)));
     }
 }

@@ -1,18 +1,26 @@
 package dev.thalweg.web.module.internal;
 
 import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.EditIds;
 import dev.thalweg.container.internal.UnsentEdits;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.web.module.internal.js.Js;
+import java.util.List;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
-/** Lets forms mark secrets, and the status learn the places of stored edits; see {@code hooks.ts}. */
+/** Lets forms learn the ids of their edits and mark secrets, and the status learn the places of stored edits; see {@code hooks.ts}. */
 final class EditHooks {
     @JSFunctor
     private interface Flag extends JSObject {
         void set(boolean value);
+    }
+
+    @JSFunctor
+    private interface LastId extends JSObject {
+        JSObject get();
     }
 
     @JSFunctor
@@ -23,7 +31,9 @@ final class EditHooks {
     private EditHooks() {}
 
     static void install(JsContainer document, ContainerRuntime container) {
-        define(document, secret -> container.submissions.ids.secret = secret, edit -> {
+        EditIds ids = container.submissions.ids;
+        LastId last = () -> Js.array(List.of(JsonValue.of(ids.origin), JsonValue.of(ids.count)));
+        define(document, last, secret -> ids.secret = secret, edit -> {
             try {
                 return Js.out(UnsentEdits.withPlaces(UnsentEdits.read(Js.value(edit, "edit")), container).toJson()
                         .get("places"));
@@ -33,7 +43,7 @@ final class EditHooks {
         });
     }
 
-    @JSBody(params = {"container", "secret", "places"}, script = """
-            container[Symbol.for('thalweg.edits')] = {setSecret: secret, placesOf: places};""")
-    private static native void define(Object container, Flag secret, Places places);
+    @JSBody(params = {"container", "last", "secret", "places"}, script = """
+            container[Symbol.for('thalweg.edits')] = {lastId: last, setSecret: secret, placesOf: places};""")
+    private static native void define(Object container, LastId last, Flag secret, Places places);
 }
