@@ -251,6 +251,12 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
         return quarantine() == null ? ChannelDriver.removing(object) : null;
     }
 
+    /** See {@link Submissions#descriptions}. */
+    @Nullable
+    EditDescriptions descriptions() {
+        return container.submissions.descriptions;
+    }
+
     /** Returns the channels to which the handles in a value lead, directly or through others. */
     List<Channel> behindHandles(JsonValue value) {
         return container.submissions.returns.deletions.behindHandles(value);

@@ -260,6 +260,7 @@ public final class ContainerRuntime implements Container {
     }
 
     public void replaceWith(Listener<? super Replacement> listener) {
+        submissions.describeEdits();
         Replacing replacing = new Replacing(this, listener);
         replace = replacing::start;
     }
@@ -278,6 +279,7 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public List<UnsentEdit> unsentEdits() {
+        submissions.describeEdits();
         List<UnsentEdit> edits = new ArrayList<>(submissions.refused);
         edits.addAll(submissions.returns.pendingEdits(ReturnReasons.PENDING));
         return edits;
@@ -285,16 +287,19 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public Subscription onEditRefused(Listener<? super UnsentEdit> listener) {
+        submissions.describeEdits();
         return events.refused.add(listener);
     }
 
     @Override
     public Subscription onRejectedEdit(Listener<? super RejectedEdit> listener) {
+        submissions.describeEdits();
         return events.rejected.add(listener);
     }
 
     @Override
     public Subscription onDeferredEdit(Consumer<? super @Nullable DeferredEdit> listener) {
+        submissions.describeEdits();
         return connection.deferrals.listeners.add(listener);
     }
 

@@ -1,8 +1,6 @@
 package dev.thalweg.container.internal;
 
-import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChannelOperation;
@@ -241,11 +239,7 @@ public final class DeletedWork {
     }
 
     private void found(PendingOp.Edit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {
-        UnsentEdit unsent = UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED);
-        JsonValue user = container.submissions.late.received.sender;
-        List<EditPlace> places = new ArrayList<>();
-        unsent.places().forEach(place -> places.add(UnsentEdits.meeting(place, user == null ? null : Set.of(user))));
-        returns.deleted(UnsentEdits.with(unsent, places, unsent.labels()),
+        returns.deleted(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED, UnsentEdits.DELETION),
                 () -> !withdrawn.contains(edit.operation()) && missing.getAsBoolean(), before);
     }
 

@@ -23,7 +23,7 @@ public final class EditMarks {
     /** If the edit is late: those whose work it has met, by the {@linkplain EditPlace#subject subjects} of its places. */
     @Nullable
     Map<@Nullable Object, Set<JsonValue>> met;
-    /** See {@link UnsentEdits#note}. */
+    /** See {@link EditDescriptions#note}. */
     @Nullable
     List<EditPlace> places;
 

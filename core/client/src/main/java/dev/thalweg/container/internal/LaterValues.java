@@ -29,7 +29,7 @@ final class LaterValues {
         String id = saved.marks().id;
         boolean changed = false;
         // The service also accepts an edit that has lost its place.
-        for (EditPlace later : index.contains(id) ? List.<EditPlace>of() : UnsentEdits.places(saved)) {
+        for (EditPlace later : index.contains(id) ? List.<EditPlace>of() : EditDescriptions.inPresentView(saved)) {
             if (!index.contains(later.subject()) && !index.contains(later.address())) {
                 continue;
             }

@@ -165,7 +165,7 @@ public final class PartAdditions {
     }
 
     private boolean hasEdits() {
-        return container.unsentEdits().size() > container.submissions.refused.size();
+        return container.submissions.hasEdits();
     }
 
     private void end(@Nullable Failure failure) {

@@ -1,6 +1,5 @@
 package dev.thalweg.container.internal;
 
-import dev.thalweg.container.Quorum;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonObject;
@@ -14,10 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReceivedEdits {
     /** The marks of the operation that is being applied. */
     JsonObject marks = JsonObject.EMPTY;
-
-    /** The user of the latest operation that has arrived while edits were pending, as returned work names them; or null. */
-    @Nullable
-    JsonValue sender;
 
     final Subjects subjects;
 
@@ -70,8 +65,8 @@ public final class ReceivedEdits {
             return null;
         }
         any.note(context, null);
-        JsonValue user = ofService ? null : userOf(context.clientId());
-        sender = user;
+        EditDescriptions descriptions = ofService ? null : container.submissions.descriptions;
+        JsonValue user = descriptions == null ? null : descriptions.received(context.clientId());
         LateEdits late = container.submissions.late;
         if (!ofService && !late.counts(marks, context)) {
             return null;
@@ -105,18 +100,6 @@ public final class ReceivedEdits {
             checks.add(check);
         }
         return check;
-    }
-
-    /* Later, the client may have left. */
-    private @Nullable JsonValue userOf(String clientId) {
-        Quorum.Member member = container.quorum.member(clientId);
-        if (member == null || member.client().userId().isEmpty()) {
-            return null;
-        }
-        JsonValue id = JsonValue.of(member.client().userId());
-        JsonObject user = JsonObject.of("id", id, "name",
-                JsonValue.of(StoredOperation.string(member.client().user(), "name")));
-        return id.equals(container.user().get("id")) ? user.with("self", JsonValue.of(true)) : user;
     }
 
     private final class Since implements LateCheck.Missed {

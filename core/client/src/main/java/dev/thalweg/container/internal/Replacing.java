@@ -76,6 +76,7 @@ final class Replacing {
                             previous.submissions.reject(edit, 0);
                         });
                         container.submissions.returns.keeper = new Collector();
+                        container.submissions.describeEdits();
                         advance();
                     }
 

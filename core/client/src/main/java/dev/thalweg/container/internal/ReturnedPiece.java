@@ -47,7 +47,7 @@ final class ReturnedPiece {
         document = seen;
         if (work == null || edits != state.unsent) {
             edits = new ArrayList<>();
-            for (UnsentEdit stored : state.unsent) {
+            for (UnsentEdit stored : withoutDoubles(state.unsent)) {
                 UnsentEdit edit = UnsentEdits.withPlaces(stored, origin);
                 // Items find their edits by these.
                 edits.add(!edit.id().isEmpty() ? edit : UnsentEdits.with(edit, edit.places(),
@@ -60,6 +60,19 @@ final class ReturnedPiece {
             work = new ReturnedWork<>(seen, edits, items, () -> list.dismiss(state));
         }
         return work;
+    }
+
+    /* An edit can lose its place, and then be withdrawn with its transaction. */
+    private static List<UnsentEdit> withoutDoubles(List<UnsentEdit> all) {
+        Set<String> withdrawn = new HashSet<>();
+        for (UnsentEdit edit : all) {
+            if (edit.labels().has(UnsentEdits.STEP) && !edit.id().isEmpty()) {
+                withdrawn.add(edit.id());
+            }
+        }
+        List<UnsentEdit> single = new ArrayList<>(all);
+        single.removeIf(edit -> !edit.labels().has(UnsentEdits.STEP) && withdrawn.contains(edit.id()));
+        return single;
     }
 
     private final class Item implements ReturnedItem {

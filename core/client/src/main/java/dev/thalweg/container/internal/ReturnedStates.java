@@ -4,6 +4,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoredCopy;
+import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.json.ProtocolException;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * The list of a document's returned work, whether a store, a tab or only this program keeps it. All listeners are views of it.
  * Containers that replace each other share it.
  */
-public final class ReturnedStates {
+/* It is not final, so that TeaVM can omit it from programs that never create it. */
+public class ReturnedStates {
     /** How many states wait for the first listener without a store. Each has a copy of the document. */
     private static final int MAX_WAITING = 20;
 
@@ -48,7 +50,7 @@ public final class ReturnedStates {
     public ReturnedStates(ContainerRuntime container, StoredCopy holder) {
         this.container = container;
         this.holder = holder;
-        container.submissions.returns.list = this;
+        continueIn(container);
     }
 
     /** Returns all states, oldest first, including the one that still collects its edits. */
@@ -64,15 +66,21 @@ public final class ReturnedStates {
     public void continueIn(ContainerRuntime next) {
         container = next;
         next.submissions.returns.list = this;
+        next.submissions.describeEdits();
     }
 
     /** Called when the document was loaded from the service again, because that may have erased or replaced a user. */
     public void forgetUsers() {
         for (StoredCopy state : states()) {
             List<UnsentEdit> edits = new ArrayList<>();
-            state.unsent.forEach(edit -> edits.add(
-                    UnsentEdits.with(edit, UnsentEdits.without(edit.places(), UnsentEdits.USERS, false),
-                            edit.labels())));
+            for (UnsentEdit edit : state.unsent) {
+                // The nodes of the previous container are left out, too.
+                List<EditPlace> places = new ArrayList<>();
+                edit.places()
+                        .forEach(place -> places
+                                .add(new EditPlace(EditMarks.without(place.toJson(), UnsentEdits.USERS))));
+                edits.add(UnsentEdits.with(edit, places, edit.labels()));
+            }
             state.unsent = edits;
         }
         deliverSoon();

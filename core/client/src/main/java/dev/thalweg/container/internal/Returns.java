@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -89,10 +90,7 @@ public final class Returns {
         }
 
         void add(UnsentEdit edit, BooleanSupplier test) {
-            if (edit.labels().has(UnsentEdits.SECRET)) {
-                state.forgetDocument();
-            }
-            state.unsent.add(edit);
+            state.add(edit);
             missing.add(test);
         }
 
@@ -151,9 +149,11 @@ public final class Returns {
             for (PendingBatch batch : container.submissions.pending.batches) {
                 for (PendingBatch part : batch.parts.isEmpty() ? List.of(batch) : batch.parts) {
                     prepared.noteTyped(part);
+                    for (PendingOp operation : part.operations) {
+                        Objects.requireNonNull(container.submissions.descriptions).note(operation, true);
+                    }
                 }
             }
-            container.submissions.pending.forEach(operation -> UnsentEdits.note(operation, true));
         }
     }
 
@@ -406,19 +406,10 @@ public final class Returns {
             return;
         }
         deletions.renew();
-        // An edit can lose its place, and then be withdrawn with its transaction.
-        Set<String> withdrawn = new HashSet<>();
-        for (UnsentEdit edit : ended.state.unsent) {
-            if (edit.labels().has(UnsentEdits.STEP) && !edit.id().isEmpty()) {
-                withdrawn.add(edit.id());
-            }
-        }
         List<UnsentEdit> edits = new ArrayList<>();
         for (int i = 0; i < ended.missing.size(); i++) {
-            UnsentEdit edit = ended.state.unsent.get(i);
-            if (ended.missing.get(i).getAsBoolean()
-                    && (edit.labels().has(UnsentEdits.STEP) || !withdrawn.contains(edit.id()))) {
-                edits.add(edit);
+            if (ended.missing.get(i).getAsBoolean()) {
+                edits.add(ended.state.unsent.get(i));
             }
         }
         ended.state.unsent = edits;

@@ -42,6 +42,9 @@ public final class Submissions implements BatchOrder {
     public final Returns returns;
     public final LateEdits late;
     public final TypingBurst burst;
+    /** Null until {@link #describeEdits}. */
+    @Nullable
+    EditDescriptions descriptions;
     /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
     private final List<PendingOp> taken = new ArrayList<>();
     /** The edits that could not be made again when they were resubmitted, unless a store has taken them over. */
@@ -74,6 +77,18 @@ public final class Submissions implements BatchOrder {
     /** Returns the number of unacknowledged operations. */
     public int count() {
         return outbox.size() + burst.operations.size() + pending.count() + taken.size();
+    }
+
+    /** Returns whether one of them is an edit of the application. */
+    boolean hasEdits() {
+        boolean[] found = {false};
+        forEach(operation -> found[0] |= !operation.automatic());
+        return found[0];
+    }
+
+    /** Gives the unsent edits their places from now on, because somebody can read them. */
+    public void describeEdits() {
+        descriptions = descriptions == null ? new EditDescriptions(container) : descriptions;
     }
 
     /** Sets the maximum message size that the service has announced. */

@@ -6,7 +6,6 @@ import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EncodedPlaces;
 import dev.thalweg.dds.internal.PlacingKernel;
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -15,18 +14,21 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Describes operations that are not added to the document. {@code storage.md} has the members of their JSON. */
 public final class UnsentEdits {
     /** The index of an edit in its withdrawn transaction. Others have lost their place, or could not be sent. */
     static final String STEP = "step";
-    static final String SECRET = "secret";
+    public static final String SECRET = "secret";
     /** Its author has saved later values for all its places. */
     static final String SETTLED = "settled";
     /** The member of a place with those whose work it has met. */
     static final String USERS = "users";
+
+    /** When an edit is described: in the present view, in a withdrawal that has changed it, or as its place is deleted. */
+    static final int PRESENT = 0;
+    static final int WITHDRAWAL = 1;
+    static final int DELETION = 2;
 
     private UnsentEdits() {}
 
@@ -37,11 +39,10 @@ public final class UnsentEdits {
 
     /** Describes an operation in the present view. */
     public static UnsentEdit of(PendingOp operation, Rejection reason) {
-        return of(operation, reason, false);
+        return of(operation, reason, PRESENT);
     }
 
-    /** @param noted whether to use the places of {@link #note}, because a withdrawal has changed the view */
-    static UnsentEdit of(PendingOp operation, Rejection reason, boolean noted) {
+    static UnsentEdit of(PendingOp operation, Rejection reason, int moment) {
         if (operation instanceof PendingOp.Stored stored) {
             return stored.operation().unsent(reason);
         }
@@ -49,14 +50,10 @@ public final class UnsentEdits {
         if (edit == null) {
             return of(operation.path(), JsonNull.NULL, reason);
         }
-        EditMarks marks = edit.marks();
-        JsonValue json = edit.operation().toJson();
-        List<EditPlace> described = !noted || placing(edit.owner()) == null ? places(edit) : marks.places;
-        List<EditPlace> places = new ArrayList<>();
-        for (EditPlace place : described == null ? List.<EditPlace>of() : described) {
-            places.add(meeting(inPart(place, edit.owner()), marks.met == null ? null : marks.met.get(place.subject())));
-        }
-        return of(operation.path(), json, reason, places, marks.id, marks.secret);
+        EditDescriptions descriptions = edit.owner().descriptions();
+        return of(operation.path(), edit.operation().toJson(), reason,
+                descriptions == null ? List.of() : descriptions.places(edit, moment), edit.marks().id,
+                edit.marks().secret);
     }
 
     /** Describes what is no operation of a DDS. */
@@ -68,22 +65,8 @@ public final class UnsentEdits {
             boolean secret) {
         JsonObject labels = id.isEmpty() ? reason.labels() : reason.labels().with("id", JsonValue.of(id));
         return !secret ? new UnsentEdit(path, operation, reason.reason(), places, labels)
-                : new UnsentEdit(path, JsonObject.EMPTY, reason.reason(), without(places, "value", true),
+                : new UnsentEdit(path, JsonObject.EMPTY, reason.reason(), places,
                         labels.with(SECRET, JsonValue.of(true)));
-    }
-
-    /** Keeps the places that a pending edit of a tree has now. Unless {@code again}, earlier ones stay. */
-    static void note(PendingOp operation, boolean again) {
-        if (operation instanceof PendingOp.Edit edit && (again || edit.marks().places == null)
-                && placing(edit.owner()) != null) {
-            edit.marks().places = places(edit);
-        }
-    }
-
-    /** Returns the places of a pending edit in the present view. */
-    static List<EditPlace> places(PendingOp.Edit edit) {
-        PlacingKernel kernel = placing(edit.owner());
-        return kernel == null ? EncodedPlaces.of(edit.operation().toJson()) : kernel.places(edit.operation());
     }
 
     /** Returns an edit with the places that its operation tells, if it has none. A store has it without its container. */
@@ -98,7 +81,7 @@ public final class UnsentEdits {
         try {
             for (EditPlace place : object == null || kernel == null ? EncodedPlaces.of(edit.operation())
                     : kernel.places(ChannelDriver.read(object, edit.operation()))) {
-                places.add(inPart(place, channel));
+                places.add(EditDescriptions.inPart(place, channel));
             }
         } catch (ProtocolException e) {
             // It creates the tree.
@@ -108,16 +91,6 @@ public final class UnsentEdits {
 
     static UnsentEdit with(UnsentEdit edit, List<EditPlace> places, JsonObject labels) {
         return new UnsentEdit(edit.path(), edit.operation(), edit.reason(), places, labels);
-    }
-
-    /** @param subjects whether the places keep these */
-    static List<EditPlace> without(List<EditPlace> places, String member, boolean subjects) {
-        List<EditPlace> rest = new ArrayList<>();
-        for (EditPlace place : places) {
-            JsonObject json = EditMarks.without(place.toJson(), member);
-            rest.add(subjects ? place.with(json) : new EditPlace(json));
-        }
-        return rest;
     }
 
     /** Returns the JSON for a store. It lacks the places that {@link #withPlaces} can read from the operation. */
@@ -143,19 +116,5 @@ public final class UnsentEdits {
         String reason = json.string("reason");
         return new UnsentEdit(json.string("path"), json.require("operation"), reason, places,
                 json.has("places") ? labels : ReturnReasons.labelsOf(reason));
-    }
-
-    /** Returns a place with those whose work it has met, unless that is null. */
-    static EditPlace meeting(EditPlace place, @Nullable Set<JsonValue> users) {
-        return users == null ? place : place.with(place.toJson().with(USERS, new JsonArray(new ArrayList<>(users))));
-    }
-
-    private static EditPlace inPart(EditPlace place, @Nullable Channel channel) {
-        String part = channel == null ? null : channel.key();
-        return part == null ? place : place.with(place.toJson().with("part", JsonValue.of(part)));
-    }
-
-    private static @Nullable PlacingKernel placing(Channel channel) {
-        return channel.quarantine() == null ? ChannelDriver.placing(channel.object()) : null;
     }
 }

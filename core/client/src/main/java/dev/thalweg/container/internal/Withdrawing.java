@@ -203,8 +203,8 @@ final class Withdrawing {
 
     private void note(PendingOp operation) {
         if (operation instanceof PendingOp.Edit edit) {
-            if (stored == null) {
-                UnsentEdits.note(edit, false);
+            if (stored == null && submissions.descriptions != null) {
+                submissions.descriptions.note(edit, false);
             }
             channels.computeIfAbsent(edit.owner(), channel -> new Edited()).operations.add(edit.operation());
         }
@@ -379,7 +379,7 @@ final class Withdrawing {
             if (!operation.automatic()) {
                 UnsentEdit unsent = UnsentEdits.of(operation,
                         reason != null ? reason : late != null ? ReturnReasons.late(late) : ReturnReasons.DEPENDENT,
-                        true);
+                        UnsentEdits.WITHDRAWAL);
                 edits.add(UnsentEdits.with(unsent, unsent.places(),
                         unsent.labels().with(UnsentEdits.STEP, JsonValue.of(edits.size() - first))));
             }

@@ -96,6 +96,7 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
         blobs = new StoredBlobs(container, this);
         origin = container.services.ids().uuid();
         origins.add(StoredBatch.origin(RecentBatches.id(origin, 0)));
+        submissions.describeEdits();
         submissions.ids.origin = origin.substring(origin.length() - 8) + "-";
         container.store = this;
     }

@@ -7,6 +7,7 @@ import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.container.internal.Replay;
 import dev.thalweg.container.internal.Returns;
 import dev.thalweg.container.internal.StoredOperation;
+import dev.thalweg.container.internal.UnsentEdits;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.SequencedMessage;
@@ -131,12 +132,15 @@ public final class StoredCopy {
         unsentReplacements++;
     }
 
-    /** Leaves a returned state nothing but its edits, because it would show a secret. */
-    public void forgetDocument() {
-        messages = new ArrayList<>();
-        replaceBase(null, 0, null);
-        replaceBatches(new ArrayList<>());
-        history = null;
+    /** Adds an edit to a returned state. After a secret, that has only its edits, because its document would show it. */
+    public void add(UnsentEdit edit) {
+        unsent.add(edit);
+        if (edit.labels().has(UnsentEdits.SECRET)) {
+            messages = new ArrayList<>();
+            replaceBase(null, 0, null);
+            replaceBatches(new ArrayList<>());
+            history = null;
+        }
     }
 
     /** Adds messages that the container of this copy has not processed. */
