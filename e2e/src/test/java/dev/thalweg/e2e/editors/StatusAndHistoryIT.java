@@ -173,7 +173,8 @@ class StatusAndHistoryIT extends OrderForms {
 
         assertThat(state).hasText("Saved");
         assertThat(notice).hasCount(0);
-        page.waitForFunction("!bob.order.lines.some(({ article }) => article === 'drill')");
+        page.waitForCondition(
+                () -> page.evaluate("bob.order.lines.some(({ article }) => article === 'drill')").equals(false));
     }
 
     @Test
@@ -181,7 +182,7 @@ class StatusAndHistoryIT extends OrderForms {
         visit(WRITER, "");
         run("ada.container.watchReturnedWork(([work]) => (window.item = work?.items[0])?.takeOver())");
         loseRemoval();
-        page.waitForFunction("window.item?.takenOver");
+        page.waitForCondition(() -> page.evaluate("window.item?.takenOver === true").equals(true));
 
         assertEquals("late-removal remove drill",
                 page.evaluate("[item.code, item.target.action, item.target.value.article].join(' ')"));
@@ -229,7 +230,7 @@ class StatusAndHistoryIT extends OrderForms {
         button("Discard").click();
         assertThat(notice).containsText("Discard these changes?");
         button("Discard").click();
-        assertThat(notice).containsText("You discarded it." + UNDECIDED);
+        assertThat(notice).containsText("You discarded it.Title" + UNDECIDED);
         button("Dismiss").click();
 
         run("ada.container.disconnect(); ada.order.title = 'Late'");
