@@ -146,6 +146,54 @@ class ReturnedItemsTest {
         assertThat(items()).noneMatch(ReturnedItem::canRepeat);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aValueThatIsSavedAfterAllIsNoItem(Way way) {
+        race(way, "drag a done, rename a kept", "remove done");
+
+        assertThat(described()).isEqualTo("late-move move a by Ada");
+        assertThat(ada.root().toString()).contains("kept");
+    }
+
+    @Test
+    void aDragAndARemovalAreARemoval() {
+        race(Way.MEMORY, "drag a doing, remove a", "drag a done");
+
+        assertThat(described()).isEqualTo("late-removal remove a by Ada");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void onlyAMoveToTheSameDestinationEndsADrag(Way way) {
+        race(way, "drag a doing", "drag a done, add d done");
+
+        play(bob, "drag d done, drag a done");
+        settle();
+        assertThat(items()).hasSize(1);
+
+        play(bob, "drag a doing");
+        settle();
+        assertThat(work).isEmpty();
+    }
+
+    @Test
+    void aClearIsNotRepeatedOverALaterValueOfItsAuthor() {
+        open(Way.MEMORY);
+        SharedMap map = bob.container().object("comments", SharedMap.TYPE);
+        bob.container().disconnect();
+        map.clear();
+        play(ada, "comment a");
+        settle();
+        bob.container().connect();
+        settle();
+        assertThat(items().getFirst().canRepeat()).isTrue();
+
+        map.set("later", JsonValue.of("b"));
+        settle();
+
+        assertThat(items().getFirst().repeat()).isFalse();
+    }
+
     @Test
     void anItemNamesAllUsersAndItsOwnAuthor() {
         open(Way.MEMORY);

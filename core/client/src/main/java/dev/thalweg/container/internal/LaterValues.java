@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * missing. The work keeps their edits.
  */
 final class LaterValues {
+    private static final String CLEAR = "clear";
+
     /* The ids, subjects and addresses of all returned edits and of some earlier ones, so that most edits need no search. */
     private final Set<@Nullable Object> index = new HashSet<>();
 
@@ -30,7 +32,8 @@ final class LaterValues {
         boolean changed = false;
         // The service also accepts an edit that has lost its place.
         for (EditPlace later : index.contains(id) ? List.<EditPlace>of() : EditDescriptions.inPresentView(saved)) {
-            if (!index.contains(later.subject()) && !index.contains(later.address())) {
+            if (!index.contains(later.subject()) && !index.contains(later.address())
+                    && !index.contains(List.of(CLEAR, saved.path()))) {
                 continue;
             }
             for (StoredCopy state : states) {
@@ -50,6 +53,9 @@ final class LaterValues {
         for (; state.indexed < state.unsent.size(); state.indexed++) {
             UnsentEdit edit = state.unsent.get(state.indexed);
             index.add(edit.id());
+            if (clears(edit)) {
+                index.add(List.of(CLEAR, edit.path()));
+            }
             for (EditPlace place : edit.places()) {
                 index.add(place.subject());
                 index.add(place.address());
@@ -59,15 +65,34 @@ final class LaterValues {
     }
 
     private static UnsentEdit without(UnsentEdit edit, EditPlace later) {
+        if (clears(edit) && later.action().equals("set")) {
+            // Its repetition would delete that value.
+            return UnsentEdits.with(edit, edit.places(), edit.labels().with(UnsentEdits.FINAL, JsonValue.of(true)));
+        }
         List<EditPlace> rest = new ArrayList<>(edit.places());
         return !rest.removeIf(place -> replaces(later, place)) ? edit : UnsentEdits.with(edit, rest,
                 rest.isEmpty() ? edit.labels().with(UnsentEdits.SETTLED, JsonValue.of(true)) : edit.labels());
+    }
+
+    private static boolean clears(UnsentEdit edit) {
+        return StoredOperation.string(edit.operation(), "type").equals(CLEAR);
+    }
+
+    private static List<Object> destination(EditPlace move) {
+        List<Object> steps = new ArrayList<>();
+        List<String> identifiers = move.identifiers();
+        for (int i = 0; i < identifiers.size() - 1; i++) {
+            steps.add(identifiers.get(i).isEmpty() ? move.path().get(i) : identifiers.get(i));
+        }
+        return steps;
     }
 
     private static boolean replaces(EditPlace later, EditPlace place) {
         String action = later.action();
         boolean same = place.subject() != null && place.subject() == later.subject()
                 || place.address() != null && Objects.equals(place.address(), later.address());
+        // A sort also moves the node, but is no answer to a drag.
+        same &= !action.equals("move") || destination(place).equals(destination(later));
         // A drag by a removal and an insertion is not repeated by the removal alone.
         return same && !action.equals("change") && (action.equals(place.action()) || action.equals("set")
                 || action.equals("remove") && !place.action().equals("insert"));

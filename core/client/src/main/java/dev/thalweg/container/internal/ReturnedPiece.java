@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -101,7 +102,14 @@ final class ReturnedPiece {
 
         @Override
         public @Nullable EditPlace target() {
-            return ReturnedItems.target(cause);
+            EditPlace target = ReturnedItems.target(cause);
+            if (target == null || !target.action().equals("move") || target.address() == null) {
+                return target;
+            }
+            // A node that was moved and then removed is removed by a repetition.
+            List<EditPlace> later = own.getLast().places();
+            return !later.isEmpty() && later.get(0).action().equals("remove")
+                    && Objects.equals(later.get(0).address(), target.address()) ? later.get(0) : target;
         }
 
         @Override
@@ -162,7 +170,8 @@ final class ReturnedPiece {
                 Channel channel = container.stores.resolve(edit.path());
                 // Only a withdrawn transaction is complete. A comment would return without its row.
                 if (channel == null || !channel.writable() || !labels.has(UnsentEdits.STEP) || edit.places().isEmpty()
-                        || labels.has(UnsentEdits.SECRET) || ReturnReasons.is(ReturnReasons.PLACE_DELETED, edit)
+                        || labels.has(UnsentEdits.SECRET) || labels.has(UnsentEdits.FINAL)
+                        || ReturnReasons.is(ReturnReasons.PLACE_DELETED, edit)
                         || channel.key() == null && isDetached(container, channel)) {
                     return null;
                 }

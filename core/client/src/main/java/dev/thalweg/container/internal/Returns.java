@@ -77,6 +77,8 @@ public final class Returns {
          * those of the later batches, after which the order of typed characters could not be told.
          */
         final Map<@Nullable String, List<UnsentEdit>> typed = new HashMap<>();
+        /* The indexes of the edits that were missing when a withdrawal began, by their ids. */
+        final Map<String, Integer> beforeWithdrawal = new HashMap<>();
         boolean rejections;
         /* The last message whose deletions it can take. */
         int until = Integer.MAX_VALUE;
@@ -92,6 +94,14 @@ public final class Returns {
         void add(UnsentEdit edit, BooleanSupplier test) {
             state.add(edit);
             missing.add(test);
+        }
+
+        /* Lets an edit return even if the withdrawal has brought its place back. */
+        void keep(String id) {
+            Integer index = beforeWithdrawal.get(id);
+            if (index != null) {
+                missing.set(index, () -> true);
+            }
         }
 
         void noteTyped(PendingBatch batch) {
@@ -138,8 +148,12 @@ public final class Returns {
     /** Called before rejected batches are withdrawn. */
     void rejecting() {
         if (run != null && !run.rejections) {
-            // A withdrawn move brings a node back without the edits that were withdrawn with it.
-            keepMissing(run);
+            deletions.renew();
+            for (int i = 0; i < run.missing.size(); i++) {
+                if (run.missing.get(i).getAsBoolean()) {
+                    run.beforeWithdrawal.put(run.state.unsent.get(i).id(), i);
+                }
+            }
         }
         int newest = container.submissions.latest();
         if (keeper != null && !collectsRejections(newest) && (prepared == null || prepared.newest < newest)) {
@@ -163,6 +177,17 @@ public final class Returns {
      * @param number that of the newest batch that the state must show
      */
     void rejected(List<Withdrawn> batches, int number) {
+        Run deleted = run;
+        if (deleted != null && !deleted.beforeWithdrawal.isEmpty()) {
+            // A withdrawn move brings a node back with its edits, but without those that are withdrawn now or next.
+            batches.forEach(batch -> batch.edits.forEach(edit -> deleted.keep(edit.id())));
+            container.submissions.pending.forEach(operation -> {
+                if (operation instanceof PendingOp.Edit edit && edit.marks().late() != null) {
+                    deleted.keep(edit.marks().id);
+                }
+            });
+            deleted.beforeWithdrawal.clear();
+        }
         Run later = prepared;
         if (later != null && !batches.isEmpty() && !collectsRejections(number)) {
             end();

@@ -22,6 +22,8 @@ public final class UnsentEdits {
     public static final String SECRET = "secret";
     /** Its author has saved later values for all its places. */
     static final String SETTLED = "settled";
+    /** It cannot be repeated any more. */
+    static final String FINAL = "final";
     /** The member of a place with those whose work it has met. */
     static final String USERS = "users";
 

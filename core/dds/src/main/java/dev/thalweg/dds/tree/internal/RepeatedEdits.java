@@ -163,7 +163,8 @@ final class RepeatedEdits {
             if (!forest.inDocument(edit.owner) || node != null && !forest.inDocument(node)) {
                 // An earlier one of these edits has removed it.
                 continue;
-            } else if (key != null) {
+            }
+            if (key != null) {
                 editor.set(edit.owner, key, edit.content);
             } else if (node != null && parent != null && edit.place.action().equals("remove")) {
                 editor.remove(parent, node.index(), node.index() + 1);
