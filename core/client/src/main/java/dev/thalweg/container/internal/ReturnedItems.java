@@ -51,8 +51,11 @@ final class ReturnedItems {
     private static void joinLate(List<List<UnsentEdit>> items, List<UnsentEdit> into,
             Map<Object, List<UnsentEdit>> byTarget) {
         String code = cause(into).code();
+        if (code == null || !code.startsWith("late-")) {
+            return;
+        }
         List<UnsentEdit> earlier = new ArrayList<>();
-        for (List<UnsentEdit> item : code != null && code.startsWith("late-") ? items : List.<List<UnsentEdit>>of()) {
+        for (List<UnsentEdit> item : items) {
             if (item != into && !item.isEmpty() && code.equals(cause(item).code())) {
                 byTarget.put(key(cause(item)), into);
                 earlier.addAll(item);
