@@ -78,6 +78,13 @@ class ProgramsTest {
     }
 
     @Test
+    void onlyARecordWithItsOwnTextPrintsItsComponents() throws Exception {
+        assertThat(
+                run("small.mjs", "console.log(tides.describe('ebb')); console.log(tides.describe('flood'));").lines())
+                .containsExactly("ebb of 1", "[record]");
+    }
+
+    @Test
     void theResultsAreThoseOfTheJvmWithAndWithoutShrinking() throws Exception {
         List<String> expected = new ArrayList<>();
         StringBuilder calls = new StringBuilder();

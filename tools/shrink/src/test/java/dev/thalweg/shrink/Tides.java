@@ -11,7 +11,12 @@ import org.teavm.jso.JSExport;
 public final class Tides {
     sealed interface Reading {}
 
-    record Ebb(int depth) implements Reading {}
+    record Ebb(int depth) implements Reading {
+        @Override
+        public String toString() {
+            return "ebb of " + depth;
+        }
+    }
 
     record Flood(int depth, String gauge) implements Reading {}
 
@@ -68,6 +73,11 @@ public final class Tides {
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
+    }
+
+    @JSExport
+    public static String describe(String kind) {
+        return String.valueOf(read(kind, 1));
     }
 
     @JSExport
