@@ -99,7 +99,7 @@ public class ReturnedStates {
         return watchers.add(all -> tell(watcher, all));
     }
 
-    /** Called when somebody receives the work. With {@code again}, that includes what was received before. */
+    /** Called when the work gets a listener. With {@code again}, that includes what was received before. */
     public void listening(boolean again) {
         pieces.values().forEach(piece -> piece.told &= !again);
         holder.listening = true;

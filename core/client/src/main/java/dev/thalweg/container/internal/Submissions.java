@@ -86,7 +86,7 @@ public final class Submissions implements BatchOrder {
         return found[0];
     }
 
-    /** Gives the unsent edits their places from now on, because somebody can read them. */
+    /** Gives the unsent edits their places from now on, because the application can read them. */
     public void describeEdits() {
         descriptions = descriptions == null ? new EditDescriptions(container) : descriptions;
     }
