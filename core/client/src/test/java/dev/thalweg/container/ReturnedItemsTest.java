@@ -297,6 +297,24 @@ class ReturnedItemsTest {
     }
 
     @ParameterizedTest
+    @EnumSource
+    void aNewNodeReturnsWithoutItsLaterSecret(Way way) {
+        open(way);
+        bob.container().disconnect();
+        play(bob, "add forbidden todo");
+        EditIds ids = ContainerRuntime.of(bob.container()).submissions.ids;
+        ids.secret = true;
+        play(bob, "rename forbidden hunter2");
+        ids.secret = false;
+        bob.container().connect();
+        settle();
+        reopen(way);
+
+        assertThat(work.getFirst().edits().toString()).doesNotContain("hunter2");
+        assertThat(Objects.requireNonNull(items().getFirst().target()).toString()).contains("\"title\":\"forbidden\"");
+    }
+
+    @ParameterizedTest
     @EnumSource(names = {"MEMORY", "STORE"})
     void workIsListedBeforeTheDocumentIsSaved(Way way) {
         open(way);

@@ -134,13 +134,21 @@ public final class StoredCopy {
 
     /** Adds an edit to a returned state. After a secret, that has only its edits, because its document would show it. */
     public void add(UnsentEdit edit) {
-        unsent.add(edit);
         if (edit.labels().has(UnsentEdits.SECRET)) {
+            for (int i = 0; i < unsent.size(); i++) {
+                UnsentEdit other = unsent.get(i);
+                // The place of a new node has its later values. Without places, those of its operation are read.
+                if (other.path().equals(edit.path()) && other.operation() instanceof JsonObject operation
+                        && operation.toJson().contains("\"builds\"")) {
+                    unsent.set(i, new UnsentEdit(other.path(), operation, other.reason(), List.of(), other.labels()));
+                }
+            }
             messages = new ArrayList<>();
             replaceBase(null, 0, null);
             replaceBatches(new ArrayList<>());
             history = null;
         }
+        unsent.add(edit);
     }
 
     /** Adds messages that the container of this copy has not processed. */
