@@ -65,8 +65,21 @@ class CustomersSampleIT {
             button(list, "Delete").last().click();
             assertThat(control(ada, "City")).isDisabled();
             assertThat(ada.locator("#status")).containsText("This record does not exist or has been deleted.");
+            logOutWithUnsavedWork(ada, address);
             ada.close();
         }
+    }
+
+    private static void logOutWithUnsavedWork(Page ada, String address) {
+        ada.navigate(address + "customers/1");
+        awaitSaved(ada);
+        enter(ada, "Credit limit", "plenty");
+        ada.onDialog(Dialog::accept);
+        ada.navigate(address + "leave");
+        assertThat(ada.locator("#unsaved")).isVisible();
+        button(ada, "Log out").click();
+        ada.waitForURL("**/login?logout");
+        ada.waitForFunction("sessionStorage.length === 0");
     }
 
     private static void editBesideTheJob(Page ada, Page bob, Page list) {

@@ -22,6 +22,11 @@ record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms, 
         return "list";
     }
 
+    @GetMapping("/leave")
+    String leave() {
+        return "leave";
+    }
+
     @GetMapping("/customers/{id}")
     String customer(@PathVariable long id, Model model, Authentication user) {
         permissions.requireReader(user, id);
