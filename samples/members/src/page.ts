@@ -50,7 +50,12 @@ form.addEventListener("submit", (event) => {
     });
 });
 find("logout").addEventListener("click", () => void attempt(async () => {
+    // The tab keeps unsaved edits, which the next user of the device must not find.
+    if (Object.keys(sessionStorage).some((key) => key.startsWith("thalweg/")) && !confirm("Log out, and delete what is not saved?")) {
+        return;
+    }
     await logout();
+    sessionStorage.clear();
     location.reload();
 }));
 await attempt(start);

@@ -50,6 +50,11 @@ record Pages(ThalwegClient thalweg, Requests requests) {
         return "request";
     }
 
+    @GetMapping("/leave")
+    String leave() {
+        return "leave";
+    }
+
     /** The page gets its schema from the records in Request.java. */
     @GetMapping(path = "/schema.js", produces = "text/javascript")
     @ResponseBody
