@@ -163,6 +163,36 @@ export type ClientStores = readonly [options: ClientOptions, tenant: string, lis
 /** Returns what lists the stores of a client, or undefined if it has no service. */
 export const storesOf = (client: object) => hookOf<() => ClientStores>(client, "thalweg.stores")?.();
 
+/** A key of the session storage with work of a document that is not open. */
+export interface LeftRecord {
+    readonly id: string;
+    /** An entry without these stands for the document that is being sent. */
+    readonly key?: string;
+    readonly edits?: readonly UnsentEdit[];
+    /** An empty container, because the real document may be deleted. */
+    readonly document?: object;
+}
+
+/** The work that a client's user has left in the tab: TabBacklog. */
+export interface TabBacklog {
+    readonly client: object;
+    /** Whether the client is finding out whose the records are. */
+    readonly checking: boolean;
+    /** The documents that it has tried to send, each with the error of its opening, if any. */
+    readonly attempts: ReadonlyMap<string, { readonly retryable?: boolean } | undefined>;
+    records(): readonly LeftRecord[];
+    /** Asks again who the user is, and sends their records. */
+    readonly check: () => void;
+}
+
+/** The event of the window that follows each change of these, or of `isTabFull`. */
+export const TAB_CHANGED = "thalweg-tab";
+
+export const tabBacklogs = (): TabBacklog[] => [...hookOf<Set<TabBacklog>>(globalThis, "thalweg.left") ?? []];
+
+/** Returns whether a reload would lose edits, because the session storage has refused them: TabStorage. */
+export const isTabFull = (): boolean => !!hookOf<Set<string>>(globalThis, "thalweg.full")?.size;
+
 // Drafts and maps: JsDraft and JsMap.
 
 /** Keeps the store of a draft's client from being cleared. On a client, this key has the meaning of {@link storesOf}. */

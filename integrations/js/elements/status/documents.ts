@@ -1,7 +1,7 @@
 // Decides which documents a thalweg-status covers, and follows them.
 
-import { workHooksOf } from "../../internal/hooks.js";
-import { belongsTo } from "../../stores/authors.js";
+import { TAB_CHANGED, tabBacklogs, workHooksOf } from "../../internal/hooks.js";
+import { belongsTo, type Author } from "../../stores/authors.js";
 import type { WaitingDocument } from "../../stores/backlog.js";
 import { wantedDocuments, type Wanted } from "../../stores/cache.js";
 import { checkLeftWork } from "../../stores/logins.js";
@@ -11,6 +11,7 @@ import { all, type Store, type Unsubscribe } from "../../stores/store.js";
 import { page, pageChanged, trackedWork, watchPage, type DocumentWork } from "../../stores/work.js";
 import type { ReturnedWork } from "../../thalweg.js";
 import { problemsOf } from "./problems.js";
+import { leftDocuments, type LeftDocument } from "./tab.js";
 
 /** A document with its present status. */
 export interface Covered {
@@ -45,8 +46,9 @@ export class Documents {
     others: readonly Covered[] = [];
     /** Without a container: the opening for which the page waits. */
     opening: Wanted | undefined;
-    /** What closed pages have left in the stores of its user, and whether these are being read. */
+    /** What earlier pages have left in the stores of its user and in the tab, and whether these are being read. */
     waiting: readonly Waiting[] = [];
+    inTab: readonly LeftDocument[] = [];
     checking = false;
     readonly #followed = new Map<DocumentWork, { readonly store: Store<Status>; readonly key: number; readonly stop: Unsubscribe }>();
     #own: DocumentWork | undefined;
@@ -60,6 +62,7 @@ export class Documents {
         this.#own = own;
         page.hasStatus = true;
         active.add(this);
+        globalThis.addEventListener?.(TAB_CHANGED, pageChanged);
         this.#unchecked ??= this.#check(own);
         pageChanged();
         return all(watchPage(this.changed), own?.show(), () => {
@@ -71,6 +74,7 @@ export class Documents {
 
     /* A page gets a new status after a login, also if it opens no document. */
     #check(own: DocumentWork | undefined): Set<DocumentWork> {
+        tabBacklogs().forEach(({ check }) => check());
         const checks = checkLeftWork(own);
         const unchecked = new Set(checks.keys());
         checks.forEach((check, work) => {
@@ -89,12 +93,14 @@ export class Documents {
     /** Finds the documents, and reads their statuses. */
     update(): void {
         const elements = [...active];
+        const covers = (author: Author) => elements.find((each) => belongsTo(author, each.#own)) === this;
         // A draft is unsaved on purpose.
-        const covered = trackedWork().filter((work) => !work.isDraft && !elements.some((each) => each.#own === work)
-            && elements.find((each) => belongsTo(work, each.#own)) === this);
-        const backlogs = [...page.backlogs].filter((backlog) => elements.find((each) => belongsTo(backlog, each.#own)) === this);
+        const covered = trackedWork().filter((work) => !work.isDraft && !elements.some((each) => each.#own === work) && covers(work));
+        const backlogs = [...page.backlogs].filter(covers);
+        const tabs = tabBacklogs().filter(covers);
         this.waiting = backlogs.flatMap(({ documents, retry }) => documents.map((each) => ({ ...each, retry })));
-        this.checking = backlogs.some(({ checking }) => checking);
+        this.inTab = leftDocuments(tabs).filter(({ id }) => !covered.some((work) => work.id === id && work.unsaved));
+        this.checking = [...backlogs, ...tabs].some(({ checking }) => checking);
         const wanted = this.#own ? [] : wantedDocuments();
         this.opening = wanted.findLast(({ state }) => "error" in state) ?? wanted.findLast(({ work }) => !work);
         const main = this.#own ?? (this.opening ? undefined : wanted.findLast(({ work }) => covered.includes(work!))?.work);

@@ -1,4 +1,5 @@
 import { INTERNAL } from "../../comments/shared.js";
+import { isTabFull } from "../../internal/hooks.js";
 import { isOversized } from "../../internal/oversized.js";
 import { afterPress, isPressed, watchPresses } from "../../internal/press.js";
 import { isTemporary } from "../../stores/cache.js";
@@ -15,6 +16,7 @@ import { inWords } from "../values.js";
 import { Documents, type Covered } from "./documents.js";
 import { noticesOf, openingNotice, waitingNotice } from "./left.js";
 import { Notices, WARNING, type Notice } from "./notices.js";
+import { tabNotice } from "./tab.js";
 import type { StatusProperties } from "./types.js";
 
 /* A client reconnects within this time after a new token or its first edit, which is not worth a message. */
@@ -130,16 +132,21 @@ export class StatusElement extends BaseElement implements StatusProperties {
             return afterPress(this.update);
         }
         const { texts } = this;
-        const { main, others, opening, waiting } = this.#documents;
+        const { main, others, opening, waiting, inTab } = this.#documents;
         const checked = others.filter((each) => !this.#documents.isUnchecked(each));
         const notices: Notice[] = [...opening ? openingNotice(opening, texts) : [], ...[...main ? [main] : [], ...checked].flatMap((each) =>
             noticesOf(each, each === main, texts, this.describe).map((notice) =>
                 ({ ...notice, key: `${each.key} ${notice.key}`, document: each === main ? undefined : this.#nameOf(each.work) })))];
         const [state, text] = this.#stateOf(texts, notices.some(({ dismiss, saved }) => dismiss && !saved));
         // Without a connection, the state explains why they wait.
-        notices.push(...waiting.filter(({ due }) => !due && state !== "offline").map((each) => ({ ...waitingNotice(each, texts), document: this.#nameOf(each) })));
+        notices.push(...[...waiting, ...inTab].filter(({ due }) => !due && state !== "offline")
+            .map((each) => ({ ..."tab" in each ? tabNotice(each, texts) : waitingNotice(each, texts), document: this.#nameOf(each) })));
+        // Edits that are on their way need no place in the tab.
+        if (state !== "saving" && isTabFull()) {
+            notices.push({ key: "full", title: texts.noticeWaiting, text: texts.reasonTabFull, words: [] });
+        }
         const limit = main?.work.container ? limitOf(main.work.container, texts) : "";
-        const names = [...new Set([...checked.map(({ work }) => work).filter(({ unsaved }) => unsaved), ...waiting].flatMap((each) => this.#nameOf(each) ?? []))];
+        const names = [...new Set([...checked.map(({ work }) => work).filter(({ unsaved }) => unsaved), ...waiting, ...inTab].flatMap((each) => this.#nameOf(each) ?? []))];
         const elsewhere = this.#elsewhere.check(names.length > 0);
         setText(this.#text, text);
         setText(this.#limit, limit);
@@ -159,13 +166,13 @@ export class StatusElement extends BaseElement implements StatusProperties {
 
     /* The connection and the rights are those of the main document, but the work is that of all. */
     #stateOf(texts: Messages, failed: boolean): [State, string] {
-        const { main, others, opening } = this.#documents;
+        const { main, others, opening, inTab } = this.#documents;
         const waiting = [...main ? [main] : [], ...others].filter(waits);
         const failure = opening && "error" in opening.state ? opening.state : undefined;
         const { connectionState, readOnly, locked, deferred, full }: Partial<Status> = main?.status
             ?? { connectionState: failure ? "disconnected" : waiting.find(({ work }) => !work.closed)?.status.connectionState ?? "connected" };
-        const unsaved = waiting.length + this.#documents.waiting.length > 0;
-        const stored = waiting.every(isStored);
+        const unsaved = waiting.length + this.#documents.waiting.length + inTab.length > 0;
+        const stored = waiting.every(isStored) && inTab.length === 0;
         const sending = waiting.filter((each) => each === main || each.status.connectionState === "connected" && !each.status.readOnly && !each.status.full);
         const dirty = sending.some(({ status }) => status.dirty);
         const uploading = sending.some(({ work }) => work.uploading);

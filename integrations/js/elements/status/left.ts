@@ -1,6 +1,7 @@
 // The notices about work that no view shows any more, and about a document that cannot be opened.
 
 import { isTemporary, type Wanted } from "../../stores/cache.js";
+import type { Kept } from "../../stores/kept.js";
 import { outdatedForms } from "../../stores/outdated.js";
 import { fullQuota } from "../../stores/quota.js";
 import type { DocumentWork } from "../../stores/work.js";
@@ -11,7 +12,7 @@ import type { Notice } from "./notices.js";
 import { closedNotice, closingText, problemsOf, quotaNotice } from "./problems.js";
 import { releaseNotices } from "./releases.js";
 import type { StatusProperties } from "./types.js";
-import { wordsOf } from "./words.js";
+import { wordsOf, type Words } from "./words.js";
 
 /* Stops counting the edits of a closed document, and deletes them from the tab. */
 function dismissEdits(work: DocumentWork): void {
@@ -44,14 +45,16 @@ export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Mes
     ].filter((notice) => notice !== false);
 }
 
-function errorText(error: unknown, texts: Messages): string | undefined {
+export function errorText(error: unknown, texts: Messages): string | undefined {
     const { status = 0, message } = Object(error) as { status?: number; message?: unknown };
     return closingText({ status, reason: String(message) }, texts);
 }
 
+export const typedWords = (typed: readonly Kept[]): Words[] => typed.map(({ label, text, words = text }) => ({ label, text: words }));
+
 /** Returns the notice for work that a closed page has left in the store, and that could not be sent. */
 export function waitingNotice({ id, error, refused, typed = [], hide, discard, retry }: Waiting, texts: Messages): Notice {
-    const words = [...refused ? wordsOf([refused]) : [], ...typed.map(({ label, text, words = text }) => ({ label, text: words }))];
+    const words = [...refused ? wordsOf([refused]) : [], ...typedWords(typed)];
     const action = refused?.edits.length || typed.length > 0 ? { discard } : error && !refused ? { retry } : { dismiss: hide };
     return { key: `stored ${id}`, title: texts.noticeWaiting, text: errorText(error, texts) ?? texts.noticeOpenAgain, words, ...action };
 }

@@ -41,7 +41,7 @@ public final class Tab {
         container = null;
         returned.clear();
         Container.load(rig.services(link, ContainerServices.WRITER), rig.documentId, schema,
-                Outcome.then(Outcome.ignored(), loaded -> TabWork.restore(loaded, records,
+                Outcome.then(Outcome.ignored(), loaded -> TabWork.restore(loaded, records, false,
                         Outcome.then(Outcome.ignored(), opened -> {
                             container = opened;
                             work = new TabWork(opened, () -> {});

@@ -98,8 +98,7 @@ public final class DocumentUser implements TokenProvider, StoreUser {
     }
 
     /** Returns the id of the user, or null if it is unknown. */
-    @Nullable
-    String id() {
+    public @Nullable String id() {
         followSuccessors();
         return client.required != null ? client.required
                 : latest != null ? latest : client.storeUser(ClientUser.key(document.tenantId(), store));
@@ -143,6 +142,15 @@ public final class DocumentUser implements TokenProvider, StoreUser {
         } else {
             new Identification(others, streams, then).start();
         }
+    }
+
+    /** Learns the user from one token or its refusal, or else from the client's last token, and then runs a task. */
+    public void identify(Runnable then) {
+        // Without owners, it does not look for guests. Their tokens have the flag `refresh`, on which a page may reload.
+        new Identification(new ArrayList<>(), null, () -> {
+            latest = latest == null ? GuestIds.userIdOf(client.lastToken) : latest;
+            then.run();
+        }).start();
     }
 
     /** Asks the token provider, for a limited time. */

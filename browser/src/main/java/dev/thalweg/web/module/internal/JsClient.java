@@ -15,6 +15,7 @@ import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.driver.internal.DocumentUrl;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
@@ -29,6 +30,7 @@ import dev.thalweg.replication.internal.StoreUser;
 import dev.thalweg.web.module.internal.dds.Structures;
 import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
+import dev.thalweg.web.module.internal.js.JsListeners;
 import dev.thalweg.web.module.internal.js.JsPromises;
 import dev.thalweg.web.module.internal.js.PageEvents;
 import dev.thalweg.web.module.internal.js.Plain;
@@ -55,7 +57,6 @@ public final class JsClient {
     private static final String POINT = "sequenceNumber";
 
     public final ClientUser user;
-    /** Null unless the client has a database. */
     final @Nullable StoredSenders senders;
     private final Platform platform;
     private final JSObject webSocket;
@@ -81,8 +82,7 @@ public final class JsClient {
         client = client(Js.optionalText(Js.member(options, "mode"), "mode"));
         summaries = Js.member(options, "summaries");
         defaultStore = Js.optionalText(Js.member(options, "store"), "store");
-        senders = defaultStore == null || !TextStore.hasDatabases() ? null
-                : new StoredSenders(this, defaultStore, ServiceOptions.tenant(options));
+        senders = StoredSenders.of(this, defaultStore, ServiceOptions.tenant(options));
         memory = null;
         opened = container -> {};
         JsStore.offerListing(this, options, ServiceOptions.tenant(options));
@@ -141,18 +141,18 @@ public final class JsClient {
             ContainerSchema structures = opening.schema.structures();
             DocumentUser owner = userOf(url.endpoint(), url.documentId(), opening.store, options);
             ContainerServices services = services(url.endpoint(), true, owner);
-            Consumer<Outcome<JsContainer>> open = result -> opening.open(url, services, owner, loaded -> {
+            JSObject open = JsListeners.function(() -> opening.open(url, services, owner, loaded -> {
                 if (creates) {
                     NamedDocuments.open(services, url.documentId(), structures,
                             container -> opening.initialize(container, thrown), loaded);
                 } else {
                     Container.load(services, url.documentId(), structures, loaded);
                 }
-            }, result);
-            if (senders == null || StoredSenders.isOwn(options)) {
-                open.accept(outcome);
+            }, outcome));
+            if (senders == null || opening.sends) {
+                JsStore.call(open, open);
             } else {
-                senders.open(url.documentId(), outcome, open);
+                senders.open(url.documentId(), open, thrown);
             }
         }, container -> container, JsContainer::end));
     }
@@ -161,8 +161,9 @@ public final class JsClient {
     @JSBody(params = "options", script = "return !!(options && options[Symbol.for('thalweg.reserved')]);")
     private static native boolean opensReserved(JSObject options);
 
-    /* The failure of an opening has only a message, but the caller gets what its own function has thrown. */
+    /* The failure of an opening has only a message, but the caller gets what its own function has thrown. StoredSenders sets `follow`. */
     @JSBody(params = {"thrown", "promise"}, script = """
+            if (thrown.follow) thrown.follow(promise);
             return promise.then(null, function(error) { throw 'value' in thrown ? thrown.value : error; });""")
     private static native JSPromise<Object> orThrown(JSObject thrown, JSPromise<Object> promise);
 
@@ -188,12 +189,14 @@ public final class JsClient {
         private final JSObject initialize;
         private final @Nullable String store;
         private final boolean undoAll;
+        private final boolean sends;
         private final int typingInterval;
         private @Nullable JsContainer created;
 
         Opening(JSObject schema, JSObject options) {
             this.schema = Js.missing(schema) ? Structures.ROOT : Structures.schema(schema);
             undoAll = truthy(Js.member(options, "undoAll"));
+            sends = StoredSenders.isOwn(options);
             typingInterval = TypingInterval.of(options);
             initialize = Js.member(options, "initialize");
             String own = Js.optionalText(Js.member(options, "store"), "store");
@@ -232,7 +235,8 @@ public final class JsClient {
                 JsStore.open(store, owner, url, services, schema.structures(), online,
                         Outcome.then(outcome, stored -> opened.succeeded(end(url, stored.container(), stored))));
             } else if (memory == null && PageEvents.isPage()) {
-                TabRecord.Place place = new TabRecord.Place(platform, url.endpoint().tenant(), url.documentId(), owner);
+                TabRecord.Place place = new TabRecord.Place(platform, url.endpoint().tenant(), url.documentId(), owner,
+                        sends);
                 online.accept(Outcome.then(outcome, loaded -> place.open(loaded, Outcome.then(outcome, record -> {
                     JsContainer result = end(url, record.container(), null);
                     result.tab = record;
@@ -283,7 +287,7 @@ public final class JsClient {
                         }
                         found.add(plain.build());
                     }
-                    return withDates(Js.array(found));
+                    return result(Js.out(JsonObject.of("versions", new JsonArray(found))));
                 });
     }
 
@@ -479,11 +483,6 @@ public final class JsClient {
         return new DocumentVersions(services(url.endpoint()), url.documentId());
     }
 
-    @JSBody(params = "versions", script = """
-            versions.forEach(function(version) { if ('time' in version) version.time = new Date(version.time); });
-            return versions;""")
-    private static native JSObject withDates(JSObject versions);
-
     @JSExport
     public JSPromise<Object> createContainer(JSObject schema) {
         return new JSPromise<>((resolve, reject) -> {
@@ -530,10 +529,14 @@ public final class JsClient {
         return new DocumentUser(user, store, new TokenProvider.Request(at.tenant(), documentId, false), options);
     }
 
+    /** Returns the user of a document, who has had no token yet. */
+    public DocumentUser userOf(String tenant, String documentId, @Nullable String store) {
+        return new DocumentUser(user, store, new TokenProvider.Request(tenant, documentId, false), Js.undefined());
+    }
+
     /** Returns the user of a store, or {@link StoreUser#ANY} if that is not known yet. */
     public StoreUser knownUser(String tenant, String store) {
-        DocumentUser known = new DocumentUser(user, store, new TokenProvider.Request(tenant, "", false),
-                Js.undefined());
+        DocumentUser known = userOf(tenant, "", store);
         return known.id() == null ? StoreUser.ANY : known;
     }
 

@@ -74,8 +74,9 @@ final class WorkHooks {
                 hooks.reconnects = true;
             } else if (event instanceof ContainerEvent.ConnectionChanged change
                     && change.state() == ConnectionState.CONNECTED) {
-                if (!tellConnected(client, document, hooks.reconnects) && client.senders != null) {
-                    client.senders.connected(hooks.reconnects);
+                boolean told = tellConnected(client, document, hooks.reconnects);
+                if (client.senders != null) {
+                    client.senders.connected(document.container().documentId(), hooks.reconnects, told);
                 }
                 hooks.reconnects = true;
             }
@@ -84,8 +85,7 @@ final class WorkHooks {
         define(document, client, value -> {
             hooks.unsaved = value;
             hooks.report();
-        }, hooks::watchUnsendable, id -> client.user.owner(id) == null);
-        defineKeeping(document, () -> {
+        }, hooks::watchUnsendable, id -> client.user.owner(id) == null, () -> {
             JsonObject owner = document.user == null ? null : document.user.owner();
             return owner == null ? Js.undefined() : Js.out(owner);
         }, owner -> document.user == null
@@ -141,13 +141,9 @@ final class WorkHooks {
             return !!listener;""")
     private static native boolean tellConnected(Object client, Object container, boolean again);
 
-    @JSBody(params = {"container", "client", "flag", "watch", "changes"}, script = """
-            container[Symbol.for('thalweg.work')] =
-              {client: client, setUnsaved: flag, watchUnsendable: watch, isChangingId: changes};""")
-    private static native void define(Object container, Object client, Flag flag, Watch watch, IdTest changes);
-
-    @JSBody(params = {"container", "owner", "owns", "keep", "left"}, script = """
-            Object.assign(container[Symbol.for('thalweg.work')],
-              {owner: owner, owns: owns, keepShown: keep, keepNothing: function() { keep(); }, isLeft: left});""")
-    private static native void defineKeeping(Object container, Owner owner, OwnerTest owns, Watch keep, Condition left);
+    @JSBody(params = {"container", "client", "flag", "watch", "changes", "owner", "owns", "keep", "left"}, script = """
+            container[Symbol.for('thalweg.work')] = {client: client, setUnsaved: flag, watchUnsendable: watch, isChangingId: changes,
+              owner: owner, owns: owns, keepShown: keep, keepNothing: function() { keep(); }, isLeft: left};""")
+    private static native void define(Object container, Object client, Flag flag, Watch watch, IdTest changes,
+            Owner owner, OwnerTest owns, Watch keep, Condition left);
 }

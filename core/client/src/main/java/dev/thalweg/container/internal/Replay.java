@@ -68,6 +68,11 @@ public final class Replay {
         return current;
     }
 
+    /** Returns whether an operation could not be applied, for example because this program lacks its data structure. */
+    public boolean withholds() {
+        return !current.withheldPaths.isEmpty();
+    }
+
     /**
      * Adds the pending edits of another client, whose copy ends with the same message. Its batches are rebased as if
      * the service had sequenced those of this copy, and keep their ids.

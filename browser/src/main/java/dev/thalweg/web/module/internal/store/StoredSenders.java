@@ -1,118 +1,101 @@
 package dev.thalweg.web.module.internal.store;
 
-import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.Subscription;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.web.module.internal.JsClient;
-import dev.thalweg.web.module.internal.JsContainer;
-import dev.thalweg.web.module.internal.js.JsListeners;
+import dev.thalweg.web.module.internal.js.PageEvents;
 import dev.thalweg.web.module.internal.local.TextStore;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
 /**
- * Sends the edits that a client's user has left in other service documents of its database, one document after the other.
- * It begins with the client's first connection, and again after each outage. {@code stores/backlog.ts} takes over if the page
- * calls {@code sendUnsent}.
+ * Sends the edits that a client's user has left in other service documents, one document after the other. For a database, it begins
+ * with the client's first connection, and again after each outage. {@code stores/backlog.ts} takes over if the page calls
+ * {@code sendUnsent}. Without a store, {@link TabBacklog} chooses the documents.
  */
-public final class StoredSenders {
+public abstract class StoredSenders implements JSObject {
     /* A document that cannot be sent, such as a deferred one, must not hold up the others. */
     private static final int SENDING_MILLIS = 30_000;
 
-    private final JsClient client;
-    private final String store;
-    private final String tenant;
-    /* The ids of the documents that the application has open, or is opening. These send their edits themselves. */
-    private final List<String> inUse = new ArrayList<>();
-    private final List<Runnable> waiting = new ArrayList<>();
-    private @Nullable String sending;
-    private @Nullable JSObject stop;
-    private boolean begun;
-    private boolean running;
-
-    public StoredSenders(JsClient client, String store, String tenant) {
-        this.client = client;
-        this.store = store;
-        this.tenant = tenant;
-    }
-
-    /** Runs the application's opening of a document once that is not being sent. It would lack the stored edits otherwise. */
-    public void open(String id, Outcome<JsContainer> outcome, Consumer<Outcome<JsContainer>> opening) {
-        inUse.add(id);
-        Runnable open = () -> opening
-                .accept(Outcome.then(TextStore.releasing(() -> inUse.remove(id), outcome), opened -> {
-                    Subscription _ = opened.container().subscribe(event -> {
-                        if (event instanceof ContainerEvent.Closed) {
-                            inUse.remove(id);
-                        }
-                    });
-                    outcome.succeeded(opened);
-                }));
-        if (id.equals(sending) && stop != null) {
-            waiting.add(open);
-            JsStore.call(stop, stop);
-        } else {
-            open.run();
+    /** Returns null if the client keeps no work in a browser. */
+    public static @Nullable StoredSenders of(JsClient client, @Nullable String store, String tenant) {
+        if (store == null ? !PageEvents.isPage() : !TextStore.hasDatabases()) {
+            return null;
         }
-    }
-
-    /** @param again whether the document has had a connection before, or has failed to get one */
-    public void connected(boolean again) {
-        if (running || begun && !again) {
-            return;
+        StoredSenders senders = create(client, store, DeviceStore.LOG + DeviceStore.key("doc", tenant, ""),
+                SENDING_MILLIS);
+        if (store == null) {
+            TabBacklog.install(client, tenant, senders);
         }
-        begun = true;
-        running = true;
-        Outcome<Boolean> done = DeviceStore.always(() -> running = false);
-        JsStore.listUnsent(store, client.knownUser(tenant, store),
-                Outcome.then(done, streams -> DeviceStore.inTurn(streams, this::send, done)));
+        return senders;
     }
 
-    private void send(String stream, Outcome<Boolean> next) {
-        String id = idOf(stream, DeviceStore.LOG + DeviceStore.key("doc", tenant, ""));
-        if (id == null || inUse.contains(id)) {
-            next.succeeded(true);
-            return;
-        }
-        sending = id;
-        stop = send(client, id, SENDING_MILLIS, JsListeners.function(() -> {
-            sending = null;
-            while (!waiting.isEmpty()) {
-                waiting.remove(0).run();
-            }
-            next.succeeded(true);
-        }));
-    }
+    /**
+     * Runs the application's opening of a document once that is not being sent. It would lack the stored edits otherwise.
+     *
+     * @param opening gets the function {@code follow}, which must be called with the promise of the container
+     */
+    public abstract void open(String id, JSObject run, JSObject opening);
 
-    @JSBody(params = {"stream", "prefix"}, script = """
-            return stream.startsWith(prefix) ? decodeURIComponent(stream.slice(prefix.length).split('/')[0]) : null;""")
-    private static native @Nullable String idOf(String stream, String prefix);
+    /**
+     * @param again    whether the document has had a connection before, or has failed to get one
+     * @param replaced whether {@code stores/backlog.ts} sends the work of stores
+     */
+    public abstract void connected(String id, boolean again, boolean replaced);
 
     /** Returns whether an opening is one of this class. */
     @JSBody(params = "options", script = "return !!(options && options[Symbol.for('thalweg.sender')]);")
     public static native boolean isOwn(JSObject options);
 
-    /* Returns a function that ends the attempt. With a listener, the store keeps all rejected work until the user has seen it. */
-    @JSBody(params = {"client", "id", "millis", "done"}, script = """
-            var control = new AbortController(), options = {signal: control.signal};
-            var stop = function() { control.abort(); }, timer = setTimeout(stop, millis), ignore = function() {};
-            options[Symbol.for('thalweg.reserved')] = options[Symbol.for('thalweg.sender')] = true;
-            client.openExisting(id, {initialObjects: {}}, options).then(function(container) {
-              container.watchReturnedWork(ignore);
-              container.onRejectedEdit(ignore);
-              return new Promise(function(resolve) {
-                container.on('saved', resolve);
-                container.on('closed', resolve);
-                container.on('connected', function() { if (container.readOnly) resolve(); });
-                control.signal.onabort = resolve;
-                if (!container.dirty || control.signal.aborted) resolve();
-              }).then(function() { return container.close({discard: true}); });
-            }).catch(ignore).then(function() { clearTimeout(timer); done(); });
-            return stop;""")
-    private static native JSObject send(Object client, String id, int millis, JSObject done);
+    /*
+     * `inUse` has the ids of the documents that the application has open, or is opening. These send their edits themselves. Each
+     * opening has asked for a token, which may name another user than before, so the tab is checked again.
+     *
+     * `send` resolves to the error of the opening. With a listener, all rejected work is kept until the user has seen it. An aborted
+     * opening would go on, and could take the records of a tab away from the application's. A sender of deferred edits reconnects
+     * again and again, which must not start another round.
+     */
+    @JSBody(params = {"client", "store", "prefix", "millis"}, script = """
+            var inUse = [], sending, begun, running, ignore = function() {};
+            var senders = {inUse: inUse, check: ignore, send: function(id) {
+              var control = new AbortController(), options = store ? {signal: control.signal} : {};
+              var stop = function() { control.abort(); }, timer = setTimeout(stop, millis);
+              var end = function(error) { clearTimeout(timer); sending = null; return error; };
+              options[Symbol.for('thalweg.reserved')] = options[Symbol.for('thalweg.sender')] = true;
+              var sent = client.openExisting(id, {initialObjects: {}}, options).then(function(container) {
+                container.watchReturnedWork(ignore);
+                container.onRejectedEdit(ignore);
+                return new Promise(function(resolve) {
+                  container.on('saved', resolve);
+                  container.on('closed', resolve);
+                  container.on('connected', function() { if (container.readOnly) resolve(); });
+                  control.signal.onabort = resolve;
+                  if (!container.dirty || control.signal.aborted) resolve();
+                }).then(function() { return container.close({discard: true}); });
+              }).then(end, end);
+              sending = [id, stop, sent];
+              return sent;
+            }, open: function(id, run, opening) {
+              var release = function() { inUse.splice(inUse.indexOf(id), 1); };
+              inUse.push(id);
+              opening.follow = function(promise) {
+                promise.then(function(container) { container.on('closed', release); }, release);
+                promise.then(senders.check, senders.check);
+              };
+              if (!sending || sending[0] !== id) return run();
+              sending[2].then(run);
+              sending[1]();
+            }, connected: function(id, again, replaced) {
+              if (running || sending && sending[0] === id || begun && !again) return;
+              begun = true;
+              senders.check();
+              running = store && !replaced && client[Symbol.for('thalweg.stores')]()[2](store, true).then(function(streams) {
+                return streams.split('\\n').reduce(function(before, stream) {
+                  var id = stream.startsWith(prefix) && decodeURIComponent(stream.slice(prefix.length).split('/')[0]);
+                  return before.then(function() { return id && !inUse.includes(id) && senders.send(id); });
+                }, Promise.resolve());
+              }).catch(ignore).then(function() { running = false; });
+            }};
+            return senders;""")
+    private static native StoredSenders create(Object client, @Nullable String store, String prefix, int millis);
 }

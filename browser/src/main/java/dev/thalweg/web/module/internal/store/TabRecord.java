@@ -3,22 +3,18 @@ package dev.thalweg.web.module.internal.store;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.device.TabWork;
 import dev.thalweg.json.JsonArray;
-import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
-import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.replication.internal.StoreUser;
+import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.PageEvents;
-import dev.thalweg.web.module.internal.local.TextStore;
 import dev.thalweg.web.platform.BrowserStorage;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
@@ -34,7 +30,7 @@ import org.teavm.jso.JSObject;
 public final class TabRecord {
     private static final int WRITE_MILLIS = 1_000;
     /* A page that has just ended may still have its lock. */
-    private static final int LOCK_MILLIS = 1_000;
+    static final int LOCK_MILLIS = 1_000;
 
     private final Place place;
     private final Container container;
@@ -58,8 +54,14 @@ public final class TabRecord {
         private final Platform platform;
         private final String prefix;
         private final StoreUser user;
+        private final boolean unattended;
+        private final JSObject seen = Js.object();
+        private final List<String> taken = new ArrayList<>();
+        private final List<JsonObject> records = new ArrayList<>();
 
-        public Place(Platform platform, String tenant, String documentId, StoreUser user) {
+        /** @param unattended whether the opening only sends pending edits, so that all other work must stay in the tab */
+        public Place(Platform platform, String tenant, String documentId, StoreUser user, boolean unattended) {
+            this.unattended = unattended;
             this.platform = platform;
             this.user = user;
             prefix = "thalweg/" + DeviceStore.key("tab", tenant, documentId) + "/";
@@ -67,55 +69,57 @@ public final class TabRecord {
 
         /** Follows a container, after it has taken over what earlier pages of its user have left. */
         public void open(Container loaded, Outcome<TabRecord> outcome) {
-            List<String> keys = new ArrayList<>();
-            List<JsonObject> records = new ArrayList<>();
-            List<JsonObject> owners = new ArrayList<>();
-            for (String key : leftKeys(prefix)) {
-                JsonObject record = read(key);
-                if (record.get("user") instanceof JsonObject owner && TabWork.isKnown(record)) {
-                    keys.add(key);
-                    records.add(record);
-                    owners.add(owner);
-                }
-            }
-            List<String> taken = new ArrayList<>();
-            List<JsonObject> own = new ArrayList<>();
-            Runnable restore = () -> TabWork.restore(loaded, own, Outcome.then(
-                    TextStore.releasing(() -> taken.forEach(key -> setInUse(key, false)), outcome), container -> {
-                        taken.forEach(key -> store(key, null));
-                        outcome.succeeded(new TabRecord(this, container));
-                    }));
-            user.identify(owners, null, () -> DeviceStore.inTurn(keys, (key, next) -> {
-                int index = keys.indexOf(key);
-                claim(key, user.owns(owners.get(index)), claimed -> {
-                    if (claimed) {
-                        taken.add(key);
-                        own.add(records.get(index));
-                    }
-                    next.succeeded(true);
-                });
-            }, DeviceStore.always(restore)));
-        }
-
-        private static void claim(String key, boolean wanted, Consumer<Boolean> result) {
-            if (!wanted) {
-                result.accept(false);
+            String key = nextKey(prefix, seen);
+            if (key == null) {
+                restore(loaded, outcome);
                 return;
             }
-            DatabaseStore.isFree(key, LOCK_MILLIS, free -> result.accept(free && setInUse(key, true)));
+            JsonObject record = TabStorage.read(key);
+            JsonObject owner = ownerOf(record);
+            if (owner == null || unattended && !record.has("batches")) {
+                open(loaded, outcome);
+                return;
+            }
+            user.identify(List.of(owner), null, () -> DatabaseStore.isFree(key, LOCK_MILLIS, free -> {
+                if (free && user.owns(owner) && setInUse(key, true)) {
+                    taken.add(key);
+                    records.add(record);
+                }
+                open(loaded, outcome);
+            }));
         }
 
-        private static JsonObject read(String key) {
-            try {
-                return JsonCasts.object(JsonValue.parse(String.valueOf(BrowserStorage.get(key)), MessageBody.CONTENTS),
-                        key);
-            } catch (ProtocolException e) {
-                return JsonObject.EMPTY;
-            }
+        private void restore(Container loaded, Outcome<TabRecord> outcome) {
+            TabWork.restore(loaded, records, unattended, new Outcome<>() {
+                @Override
+                public void succeeded(Container container) {
+                    String earlier = null;
+                    for (String key : taken) {
+                        earlier = BrowserStorage.get(key);
+                        TabStorage.write(key, null, null);
+                    }
+                    records.clear();
+                    outcome.succeeded(new TabRecord(Place.this, container, earlier));
+                }
+
+                @Override
+                public void failed(Failure failure) {
+                    for (String key : taken) {
+                        setInUse(key, false);
+                    }
+                    outcome.failed(failure);
+                }
+            });
         }
     }
 
-    private TabRecord(Place place, Container container) {
+    /** Returns null for a record that must be left alone. */
+    static @Nullable JsonObject ownerOf(JsonObject record) {
+        return record.get("user") instanceof JsonObject owner && TabWork.isKnown(record) ? owner : null;
+    }
+
+    /** @param earlier the stored form of a record that the container has taken over. It stays if the new one does not fit */
+    private TabRecord(Place place, Container container, @Nullable String earlier) {
         this.place = place;
         this.container = container;
         key = place.prefix + place.platform.ids().uuid();
@@ -127,7 +131,7 @@ public final class TabRecord {
             }
             write();
         });
-        write();
+        write(earlier);
     }
 
     public Container container() {
@@ -137,7 +141,7 @@ public final class TabRecord {
     /** Ends this record, and returns that of the container which replaces this one's. */
     public TabRecord continueIn(Container next) {
         end(true);
-        return new TabRecord(place, next);
+        return new TabRecord(place, next, null);
     }
 
     /** Sets the edits that the document lacks and that the page shows, beside the returned work. */
@@ -154,7 +158,7 @@ public final class TabRecord {
 
     /** @param discard whether the record is deleted. Otherwise the next opening takes it, also in this page */
     public void end(boolean discard) {
-        withheld |= discard;
+        withheld |= discard && !place.unattended;
         ending = true;
         write();
         ended = true;
@@ -195,20 +199,21 @@ public final class TabRecord {
     }
 
     private void write() {
+        write(null);
+    }
+
+    private void write(@Nullable String earlier) {
         if (ended) {
             return;
         }
         withheld |= written && BrowserStorage.get(key) == null;
         existed = exists();
         JsonObject owner = existed && !withheld ? place.user.owner() : null;
-        if (owner != null) {
+        String record = owner == null ? null : work.record(owner, shown);
+        if (record != null) {
             setInUse(key, true);
-            // If the storage is full, it still has the earlier edits.
-            written |= store(key, work.record(owner, shown));
-        } else if (written) {
-            written = false;
-            store(key, null);
         }
+        written = TabStorage.write(key, record, earlier);
         // A lock would keep the page out of the browser's back/forward cache.
         if (written || ending) {
             setLocked(!ending);
@@ -232,14 +237,6 @@ public final class TabRecord {
             return function() { release(); };""")
     private static native JSObject hold(String name);
 
-    /* Returns false if the storage is full or forbidden. */
-    @JSBody(params = {"key", "value"}, script = """
-            try {
-              if (value === null) sessionStorage.removeItem(key); else sessionStorage.setItem(key, value);
-              return true;
-            } catch (e) { return false; }""")
-    private static native boolean store(String key, @Nullable String value);
-
     /* Returns whether it was not in use. The set is global, because a page can have several programs of the package. */
     @JSBody(params = {"key", "used"}, script = """
             var name = Symbol.for('thalweg.tab'), keys = globalThis[name] = globalThis[name] || new Set();
@@ -248,12 +245,13 @@ public final class TabRecord {
             return wasFree;""")
     private static native boolean setInUse(String key, boolean used);
 
-    @JSBody(params = "prefix", script = """
+    /* Returns a key that is not in use and not yet a member of an object, and makes it one. */
+    @JSBody(params = {"prefix", "seen"}, script = """
             var used = globalThis[Symbol.for('thalweg.tab')];
             try {
-              return Object.keys(sessionStorage).filter(function(key) {
-                return key.startsWith(prefix) && !(used && used.has(key));
-              });
-            } catch (e) { return []; }""")
-    private static native String[] leftKeys(String prefix);
+              return Object.keys(sessionStorage).find(function(key) {
+                return key.startsWith(prefix) && !(used && used.has(key)) && !seen[key] && (seen[key] = true);
+              }) || null;
+            } catch (e) { return null; }""")
+    private static native @Nullable String nextKey(String prefix, JSObject seen);
 }

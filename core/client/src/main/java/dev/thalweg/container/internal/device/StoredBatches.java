@@ -70,13 +70,14 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
     /** The batches and operations in that message. */
     public MessageDecoder.Marks conflicting = MessageDecoder.Marks.NONE;
     public List<MessageDecoder.Envelope> conflictingEnvelopes = List.of();
+    /** The paths of the channels that lack a restored operation on which later ones depend. */
+    public final Set<String> withheldPaths = new HashSet<>();
 
     private final Submissions submissions;
     private final ArrayDeque<PendingBatch> pending;
     private final String origin;
     private int number;
     private final Set<String> origins = new HashSet<>();
-    private final Set<String> withheldPaths = new HashSet<>();
     private boolean sending;
     private int unstoredWithdrawals;
     /* The sequence number for which a withdrawal has rebased all batches since they were last sent, or -1. */

@@ -1,6 +1,7 @@
 package dev.thalweg.container.internal.device;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.container.internal.PartAdditions;
@@ -13,9 +14,12 @@ import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.replication.internal.DeviceStore;
@@ -27,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Completes the records of {@link TabWork} with the service's history, and replays them as those of a store. */
 final class TabRestore {
     private final ContainerRuntime loaded;
+    private final boolean unattended;
     private final Outcome<Container> outcome;
     /* The copies with pending batches, and the time of the last message of each, or 0. */
     private final List<StoredCopy> pending = new ArrayList<>();
@@ -36,18 +41,15 @@ final class TabRestore {
     private final StoredCopy history = new StoredCopy();
     private int oldest = Integer.MAX_VALUE;
 
-    TabRestore(ContainerRuntime loaded, Outcome<Container> outcome) {
+    TabRestore(ContainerRuntime loaded, boolean unattended, Outcome<Container> outcome) {
         this.loaded = loaded;
+        this.unattended = unattended;
         this.outcome = outcome;
     }
 
     void start(List<JsonObject> records) {
         for (JsonObject record : records) {
-            try {
-                read(record);
-            } catch (ProtocolException e) {
-                // Only another program can have damaged it, and that must not block the document.
-            }
+            add(record);
         }
         if (oldest == Integer.MAX_VALUE) {
             finish();
@@ -68,28 +70,55 @@ final class TabRestore {
                 }))));
     }
 
-    private void read(JsonObject record) throws ProtocolException {
-        boolean same = record.string("document").equals(TabWork.identity(loaded));
-        for (JsonValue value : record.array("returned").values()) {
-            returned.add(state(JsonCasts.object(value, "returned"), same));
-        }
-        StoredCopy copy = state(record, same);
-        copy.clientId = record.string("clientId");
-        if (!copy.batches.isEmpty()) {
-            times.add(record.number("time"));
+    private void add(JsonObject record) {
+        List<StoredCopy> states = new ArrayList<>();
+        StoredCopy copy = read(record, states);
+        returned.addAll(states);
+        if (!copy.batches.isEmpty() && record.get("time") instanceof JsonNumber time) {
+            times.add(time.value());
             pending.add(copy);
+        }
+        states.add(copy);
+        for (StoredCopy state : states) {
+            if (StoredOperation.string(record, "document").equals(TabWork.identity(loaded))) {
+                for (StoredBatch batch : state.batches) {
+                    oldest = Math.min(oldest, batch.at);
+                }
+            } else {
+                // No history reaches this.
+                state.start = Integer.MAX_VALUE;
+            }
         }
     }
 
-    /* Until `complete`, the start of the result is its end. No history reaches that if it is of another document. */
-    private StoredCopy state(JsonObject json, boolean sameDocument) throws ProtocolException {
+    /** Returns the pending batches of a record, and adds its returned work to a list. */
+    static StoredCopy read(JsonObject record, List<StoredCopy> returned) {
+        try {
+            if (record.optionalInteger("lost", 0, 1, 0) == 1) {
+                StoredCopy loss = StoredCopy.of(new ArrayList<>());
+                loss.unsent.add(new UnsentEdit("/", JsonNull.NULL, TabWork.LOST, List.of(),
+                        JsonObject.of("key", JsonValue.of("reasonTabLost"))));
+                returned.add(loss);
+            }
+            for (JsonValue value : record.array("returned").values()) {
+                returned.add(state(JsonCasts.object(value, "returned")));
+            }
+            StoredCopy copy = state(record);
+            copy.clientId = record.string("clientId");
+            return copy;
+        } catch (ProtocolException e) {
+            // It has only the flag, or another program has damaged it. That must not block the document.
+            return new StoredCopy();
+        }
+    }
+
+    /* Until `complete`, the start of the result is its end. */
+    private static StoredCopy state(JsonObject json) throws ProtocolException {
         StoredCopy state = StoredCopy.of(StoreFormat.edits(json.array("unsent")));
-        state.start = sameDocument ? json.optionalInteger("end", 0, Integer.MAX_VALUE, 0) : Integer.MAX_VALUE;
+        state.start = json.optionalInteger("end", 0, Integer.MAX_VALUE, 0);
         state.rejected.addAll(json.optionalArray("rejected").strings());
         for (JsonValue value : json.optionalArray("batches").values()) {
-            StoredBatch batch = StoredBatch.read(value);
-            state.batches.add(batch);
-            oldest = sameDocument ? Math.min(oldest, batch.at) : oldest;
+            state.batches.add(StoredBatch.read(value));
         }
         return state;
     }
@@ -148,8 +177,12 @@ final class TabRestore {
             } catch (ProtocolException e) {
                 sendable = false;
             }
-            if (!sendable) {
-                giveUp(batches, copy.rejected);
+            if (unattended && (!sendable || replay == null || replay.withholds())) {
+                loaded.dispose();
+                outcome.failed(Failure.permanent(0, TabWork.NOT_RESTORED));
+                return;
+            } else if (!sendable) {
+                returned.add(giveUp(batches, copy.rejected, loaded));
             }
         }
         if (replay == null || first == null) {
@@ -160,17 +193,19 @@ final class TabRestore {
         }
     }
 
-    private void giveUp(List<StoredBatch> batches, List<String> rejected) {
+    /** Returns the edits of batches as returned work, except for those that were rejected or that a container has received. */
+    static StoredCopy giveUp(List<StoredBatch> batches, List<String> rejected, @Nullable ContainerRuntime loaded) {
         StoredCopy state = new StoredCopy();
         state.unsent = new ArrayList<>();
         for (StoredBatch batch : batches) {
             for (StoredOperation operation : batch.operations) {
-                if (!operation.automatic && !rejected.contains(batch.id) && !loaded.parts.recent.has(batch.id)) {
+                if (!operation.automatic && !rejected.contains(batch.id)
+                        && (loaded == null || !loaded.parts.recent.has(batch.id))) {
                     state.unsent.add(operation.unsent(TabWork.NOT_RESTORED));
                 }
             }
         }
-        returned.add(state);
+        return state;
     }
 
     private void continueIn(StoredBatches restored, StoredCopy copy) {

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class TabWork {
     static final int VERSION = 1;
     static final String NOT_RESTORED = "The page was reloaded, and this edit could not be sent again";
+    static final String LOST = "The tab was full, and the last edits are lost";
 
     /** A program that always has an edit on its way would let the acknowledged batches grow without an end. */
     private static final int MAX_ACKNOWLEDGED = 1_000;
@@ -70,11 +71,25 @@ public final class TabWork {
     /**
      * Continues with the work that earlier pages have described. Edits that cannot be sent become returned work.
      *
-     * @param loaded  has just been loaded from the service. It is closed if another container takes its place
-     * @param outcome receives a container that has caught up with the service; fails only if that does not fit its schema
+     * @param loaded     has just been loaded from the service. It is closed if another container takes its place
+     * @param unattended whether it fails instead of returning such edits, which the application's own opening may be able to send
+     * @param outcome    receives a container that has caught up with the service; also fails if that does not fit its schema
      */
-    public static void restore(Container loaded, List<JsonObject> records, Outcome<Container> outcome) {
-        new TabRestore(ContainerRuntime.of(loaded), outcome).start(records);
+    public static void restore(Container loaded, List<JsonObject> records, boolean unattended,
+            Outcome<Container> outcome) {
+        new TabRestore(ContainerRuntime.of(loaded), unattended, outcome).start(records);
+    }
+
+    /** Returns the returned and the pending edits of a record, for which no document is needed. */
+    public static List<UnsentEdit> edits(JsonObject record) {
+        List<StoredCopy> states = new ArrayList<>();
+        StoredCopy pending = TabRestore.read(record, states);
+        states.add(TabRestore.giveUp(pending.batches, pending.rejected, null));
+        List<UnsentEdit> edits = new ArrayList<>();
+        for (StoredCopy state : states) {
+            edits.addAll(state.unsent);
+        }
+        return edits;
     }
 
     /** Returns whether a record has the format that {@link #restore} reads. */
