@@ -168,6 +168,17 @@ class TabIT {
         assertThat(status()).not().containsText("Goole");
     }
 
+    /** Unpacked, these keys would need a million characters. */
+    @Test
+    void consecutiveKeysNeedLittleRoom() {
+        page.evaluate("keys => (fill(150_000), type(keys))", "Ring \"Mina\" at 007,},{<<< é😀. ".repeat(120));
+        Object typed = page.evaluate("doc.initialObjects.notes.getText()");
+
+        visit("first", "ada");
+        awaitSaved();
+        assertEquals(typed, savedNotes());
+    }
+
     /** With little room, not even the first edit fits. */
     @ParameterizedTest
     @ValueSource(ints = {250, 2_000})

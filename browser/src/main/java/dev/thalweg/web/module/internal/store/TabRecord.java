@@ -29,6 +29,8 @@ import org.teavm.jso.JSObject;
  */
 public final class TabRecord {
     private static final int WRITE_MILLIS = 1_000;
+    /* A long record is written less often, so that typing stays fluent. */
+    private static final int CHARACTERS_PER_MILLI = 1_000;
     /* A page that has just ended may still have its lock. */
     static final int LOCK_MILLIS = 1_000;
 
@@ -40,6 +42,7 @@ public final class TabRecord {
     private JsonArray shown = JsonArray.of();
     private @Nullable Subscription timer;
     private @Nullable JSObject lock;
+    private int length;
     private boolean scheduled;
     /* Whether there was work at the last attempt to write, and whether the key was set. */
     private boolean existed;
@@ -186,7 +189,7 @@ public final class TabRecord {
 
     private void writeLater() {
         if (timer == null && (lock != null || withheld || exists())) {
-            timer = place.platform.timers().schedule(WRITE_MILLIS, () -> {
+            timer = place.platform.timers().schedule(Math.max(WRITE_MILLIS, length / CHARACTERS_PER_MILLI), () -> {
                 timer = null;
                 withheld &= exists();
                 write();
@@ -210,6 +213,7 @@ public final class TabRecord {
         existed = exists();
         JsonObject owner = existed && !withheld ? place.user.owner() : null;
         String record = owner == null ? null : work.record(owner, shown);
+        length = record == null ? 0 : record.length();
         if (record != null) {
             setInUse(key, true);
         }
