@@ -4,7 +4,6 @@ import com.google.javascript.rhino.IR;
 import com.google.javascript.rhino.Node;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
  * Moves the statements of cases back into their switch: {@code a: { switch (v) { case 0: break a; } return x; } return
@@ -15,7 +14,7 @@ final class Cases {
     private Cases() {}
 
     static void rewrite(Node program) {
-        for (Node choice : find(program, Node::isSwitch)) {
+        for (Node choice : Trees.find(program, Node::isSwitch)) {
             boolean moved;
             do {
                 moved = moveInnermost(choice);
@@ -30,7 +29,7 @@ final class Cases {
         if (!labelled.isLabel() || !Trees.parent(labelled).isBlock()) {
             return false;
         }
-        List<Node> jumps = find(block, node -> Trees.breaks(node, Trees.first(labelled).getString()));
+        List<Node> jumps = Trees.find(block, node -> Trees.breaks(node, Trees.first(labelled).getString()));
         if (jumps.size() != 1 || !ends(block)) {
             return false;
         }
@@ -70,15 +69,5 @@ final class Cases {
     private static boolean leavesLoop(Node node) {
         return node.isBreak() ? !node.hasChildren()
                 : !node.isSwitch() && !node.isWhile() && Trees.children(node).stream().anyMatch(Cases::leavesLoop);
-    }
-
-    private static List<Node> find(Node tree, Predicate<Node> condition) {
-        List<Node> found = new ArrayList<>();
-        Trees.walk(tree, node -> {
-            if (condition.test(node)) {
-                found.add(node);
-            }
-        });
-        return found;
     }
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +72,7 @@ final class ClassTable {
         });
         if (!table.rows.containsKey(OBJECT)) {
             throw new IllegalArgumentException("not a program that TeaVM compiled without minifying it: it has no "
-                    + OBJECT + " among its " + table.rows.size() + " classes");
+                    + OBJECT);
         }
         return table;
     }
@@ -138,6 +139,46 @@ final class ClassTable {
     /** Returns the declared fields of a class. */
     List<String> fields(String type) {
         return fields.getOrDefault(type, List.of());
+    }
+
+    /** Returns the fields that the constructor function of a class takes as parameters, in their order. */
+    List<String> passedFields(String type) {
+        Node constructor = constructors.get(type);
+        List<String> passed = new ArrayList<>();
+        if (constructor != null) {
+            for (Node parameter : Trees.children(Trees.parameters(constructor))) {
+                assignments(constructor).stream().filter(each -> Trees.isName(Trees.last(each), parameter.getString()))
+                        .forEach(each -> passed.add(Trees.first(each).getString()));
+            }
+        }
+        return passed;
+    }
+
+    /** Returns the names of the virtual methods that each class declares. */
+    Map<String, List<String>> methods() {
+        Map<String, List<String>> methods = new HashMap<>();
+        rows.forEach((type, row) -> methods.put(type, methodNames(row).stream().map(Node::getString).toList()));
+        return methods;
+    }
+
+    private static List<Node> methodNames(Row row) {
+        List<Node> names = new ArrayList<>();
+        List<Node> cells = Trees.children(row.methods());
+        for (int i = 0; i < cells.size(); i += 2) {
+            names.addAll(cells.get(i).isArrayLit() ? Trees.children(cells.get(i)) : List.of(cells.get(i)));
+        }
+        return names;
+    }
+
+    /** Renames virtual methods, and the fields of removed classes, in the program and in the rows. */
+    void rename(Node program, Map<String, String> names) {
+        Consumer<Node> rename = node -> node.setString(names.getOrDefault(node.getString(), node.getString()));
+        Trees.walk(program, node -> {
+            if (Trees.isMember(node)) {
+                rename.accept(node);
+            }
+        });
+        rows.values().forEach(row -> methodNames(row).forEach(rename));
     }
 
     /** Returns the initial value of a field as text, which is equal for equal values. */

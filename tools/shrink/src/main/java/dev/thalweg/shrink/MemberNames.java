@@ -1,7 +1,6 @@
 package dev.thalweg.shrink;
 
 import com.google.javascript.rhino.Node;
-import dev.thalweg.shrink.ClassTable.Row;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -45,28 +44,6 @@ final class MemberNames {
                 node.setString(given.get(node.getString()));
             }
         });
-    }
-
-    /** Returns the names of the virtual methods that each class declares. */
-    static Map<String, List<String>> methods(ClassTable classes) {
-        Map<String, List<String>> methods = new HashMap<>();
-        for (Row row : classes.rows().values()) {
-            List<String> names = new ArrayList<>();
-            if (row.methods().isArrayLit()) {
-                int cell = 0;
-                for (Node each : Trees.children(row.methods())) {
-                    if (cell++ % 2 == 0) {
-                        Trees.walk(each, node -> {
-                            if (node.isStringLit()) {
-                                names.add(node.getString());
-                            }
-                        });
-                    }
-                }
-            }
-            methods.put(row.type().getString(), names);
-        }
-        return methods;
     }
 
     private void count(Node program) {

@@ -118,6 +118,7 @@ final class Shrink {
         run(StringArrays.class, () -> StringArrays.rewrite(root));
         run(Locals.class, () -> Locals.rewrite(root));
         // The first child has the externs.
+        run(Nesting.class, () -> Nesting.rewrite(Trees.last(root)));
         run(GlobalNames.class, () -> GlobalNames.rewrite(Trees.last(root)));
         run(Statements.class, () -> Statements.rewrite(root));
         run(Catches.class, () -> Catches.rewrite(Trees.last(root)));
@@ -171,8 +172,9 @@ final class Shrink {
         run(Factories.class, () -> Factories.rewrite(program));
         ClassTable classes = ClassTable.of(program);
         run(Instances.class, () -> Instances.rewrite(program, classes));
+        run(Lambdas.class, () -> Lambdas.rewrite(program, classes));
         run(Twins.class, () -> Twins.merge(program, classes));
-        Map<String, List<String>> methods = MemberNames.methods(classes);
+        Map<String, List<String>> methods = classes.methods();
         run(ClassRows.class, () -> ClassRows.rewrite(program, classes, !published));
         run(Constructors.class, () -> Constructors.rewrite(classes));
         run(MemberNames.class, () -> MemberNames.rename(program, classes, methods));

@@ -142,9 +142,8 @@ final class Temporaries {
         };
     }
 
-    @SuppressWarnings("deprecation") // Nothing else tells the name of a variable after Closure has shortened it.
     private static boolean isStringConstant(Node node) {
-        return node.isCall() && "$rt_s".equals(Trees.first(node).getOriginalName()) && Trees.last(node).isNumber();
+        return node.isCall() && Trees.originalName(Trees.first(node)).equals("$rt_s") && Trees.last(node).isNumber();
     }
 
     private boolean isVariable(Node node) {

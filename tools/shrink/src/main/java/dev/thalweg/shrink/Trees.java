@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Operations on syntax trees that the passes share. */
 final class Trees {
@@ -19,6 +20,17 @@ final class Trees {
             walk(child, visitor);
             child = next;
         }
+    }
+
+    /** Returns the nodes of a tree that meet a condition, parents first. */
+    static List<Node> find(Node tree, Predicate<Node> condition) {
+        List<Node> found = new ArrayList<>();
+        walk(tree, node -> {
+            if (condition.test(node)) {
+                found.add(node);
+            }
+        });
+        return found;
     }
 
     /** Returns the first child of a node that has children. */
@@ -75,6 +87,12 @@ final class Trees {
     /** Returns whether a node is the variable with a name. */
     static boolean isName(Node node, String name) {
         return node.isName() && node.getString().equals(name);
+    }
+
+    /** Returns the name that a variable had before the Closure Compiler shortened it, or "" for another node. */
+    @SuppressWarnings("deprecation") // Nothing else tells that name.
+    static String originalName(Node node) {
+        return node.isName() ? Objects.requireNonNullElse(node.getOriginalName(), "") : "";
     }
 
     /** Returns the number of occurrences of a variable in a tree. */

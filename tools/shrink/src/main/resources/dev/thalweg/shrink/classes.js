@@ -32,6 +32,20 @@ function $$initializers(rows) {
     };
   }
 }
+// The class that replaces those with one virtual method; see Lambdas.
+function $$Lambda(code, first, second, third, fourth) {
+  this.$$code = code;
+  this.$$first = first;
+  this.$$second = second;
+  this.$$third = third;
+  this.$$fourth = fourth;
+}
+function $$lambda(code, first, second, third, fourth) {
+  return new $$Lambda(code, first, second, third, fourth);
+}
+$rt_metadata([$$Lambda, 0, jl_Object, [], 0, 0, 0, ["$$invoke", function(a, b, c, d) {
+  return this.$$code(this, a, b, c, d);
+}]]);
 // Constructors do not set the only field that all objects have.
 jl_Object.prototype.$id$ = 0;
 // Compiled code compares objects by identity, so it fails silently behind a proxy that wraps the members of its target.

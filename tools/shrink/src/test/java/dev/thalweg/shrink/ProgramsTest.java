@@ -77,6 +77,14 @@ class ProgramsTest {
                 .containsExactly(Tides.boxed(0), Tides.boxed(7));
     }
 
+    @Tag("gate")
+    @Test
+    void lambdasShareOneClassAndBehaveAsOnTheJvm() throws Exception {
+        assertThat(RESULTS.get(Lambdas.class)).contains("$$lambda(dts_Currents$lambdas$lambda");
+        assertThat(run("small.mjs", "console.log(tides.lambdas(7, 'ebb'));").lines())
+                .containsExactly(Tides.lambdas(7, "ebb"));
+    }
+
     @Test
     void onlyARecordWithItsOwnTextPrintsItsComponents() throws Exception {
         assertThat(

@@ -205,9 +205,7 @@ class ShrinkTest {
     @Test
     void unknownOutputFormatsAreRejected() {
         assertThatThrownBy(() -> Shrink.shrink("let a = 1; export { a };"))
-                .hasMessage(
-                        "not a program that TeaVM compiled without minifying it: it has no jl_Object among "
-                                + "its 0 classes");
+                .hasMessage("not a program that TeaVM compiled without minifying it: it has no jl_Object");
         assertThatThrownBy(() -> Shrink.shrink("let a = 1;")).hasMessageContaining("exports nothing");
     }
 

@@ -109,6 +109,11 @@ public final class Tides {
     }
 
     @JSExport
+    public static String lambdas(int number, String text) {
+        return Currents.lambdas(number, text);
+    }
+
+    @JSExport
     public static int callsBeforeFirstUse() {
         return FirstUse.CALLS;
     }
