@@ -939,7 +939,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     /**
      * Adds a listener for the same work, of which there can be any number. It receives all work that is not dismissed, oldest
      * first: immediately, and whenever that changes. New work is listed before the event `saved`. Without a store, the tab keeps
-     * it across reloads until it is dismissed.
+     * it across reloads until it is dismissed. The list also has the edits that cannot be sent, unless a store passes them to a
+     * listener of {@link onUnsentWork} or {@link onUnsentEdit}.
      *
      * @returns a function that removes the listener
      */

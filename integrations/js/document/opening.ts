@@ -6,7 +6,6 @@ import { isOfOtherUser, noteAuthor } from "../stores/authors.js";
 import { Cache, isTemporary } from "../stores/cache.js";
 import { documentRequest, openingStore, type OpeningStore } from "../stores/documents.js";
 import { checkLeftWork, userIdOf } from "../stores/logins.js";
-import { watchMisfits } from "../stores/outdated.js";
 import { workOf } from "../stores/work.js";
 import type { Container, ThalwegClient, TokenProvider } from "../thalweg.js";
 import { declare } from "./description.js";
@@ -80,7 +79,6 @@ async function open({ name, store, load }: DocumentRequest, responses: Responses
     const { client, tokens, linked } = connectionOf(module.ThalwegClient, responses, store);
     const note = (container: Container) => {
         opened.set(container, { client, link, record: recordView(container, link.tree, configurations[link.tree]), user: userIdOf(token) });
-        watchMisfits(container);
         watchFormats(container);
         noteOversized(container, token);
         return container;

@@ -2,7 +2,7 @@
 // files of different releases, so their keys and meanings stay. The comments name the Java classes that define them.
 
 import type { TextDocument } from "../thalweg-local.js";
-import type { ClientOptions, EditPlace, ReturnedWork, UnsentEdit } from "../thalweg.js";
+import type { ClientOptions, EditPlace, UnsentEdit } from "../thalweg.js";
 
 const PLACE = Symbol.for("thalweg.place");
 
@@ -125,20 +125,20 @@ export interface WorkHooks {
     readonly client: object;
     /** Sets whether the page has work for the document beside its edits. The client then keeps its user. */
     setUnsaved(unsaved: boolean): void;
-    /** Sets the listener for the edits in the store that cannot be sent, while the application has no listener for them. */
-    watchUnsendable(listener: (work: ReturnedWork | undefined) => void): void;
     /** Returns whether the person with a user id may have another one in the next token. */
     isChangingId?(userId: string): boolean;
     /** Returns what a record on the device names as its owner, or undefined while the user is unknown. */
     owner?(): object | undefined;
     /** Returns whether the user may take over a record with an owner. */
     owns?(owner: object): boolean;
-    /** Sets the edits that the document lacks and that only this page shows. After a reload, they are returned work. */
-    keepShown?(edits: readonly UnsentEdit[]): void;
     /** Call it after an edit with a secret. The tab then keeps nothing until the present work is saved. */
     keepNothing?(): void;
     /** Returns whether the application has closed the container, or has received one that replaces it. */
     isLeft?(): boolean;
+    /** Keeps other pages from taking the record with a key, until the returned function is called. */
+    hold(key: string): () => void;
+    /** Finds out whether the page of a record has ended. If so, no other page learns that before the listener has returned. */
+    whenLeft(key: string, listener: (isLeft: boolean) => void): void;
 }
 
 export interface StoreHealth {

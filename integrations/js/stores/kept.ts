@@ -9,9 +9,6 @@ import type { Container } from "../thalweg.js";
 import type { Cause } from "./typed.js";
 import { CLEARED, pageChanged } from "./work.js";
 
-/* A page that has just ended may still have its lock. */
-const LOCK_WAIT_MILLIS = 2000;
-
 /** A value that a user has entered. */
 export interface Kept {
     readonly name: string;
@@ -131,10 +128,7 @@ export class KeptValues {
         if (shown && !this.#release) {
             // While this page was in the browser's cache, the next one may have taken its record.
             this.#written &&= this.exists();
-            this.#use((_, prefix) => {
-                const released = new Promise<void>((resolve) => (this.#release = resolve));
-                this.locks?.request(prefix + this.#id, () => released).catch(() => {});
-            });
+            this.#release = this.#use((_, prefix) => workHooksOf(this.container)?.hold(prefix + this.#id));
         } else if (!shown) {
             this.#release?.();
             this.#release = undefined;
@@ -169,17 +163,14 @@ export class KeptValues {
                         values.forEach(receive);
                     }
                 };
-                const { locks } = this;
-                if (locks) {
-                    const patience = new AbortController();
-                    const giveUp = () => patience.abort();
-                    // In a busy page, the timer would overtake a lock that was granted long ago. The query comes after that.
-                    setTimeout(() => locks.query().then(giveUp, giveUp), LOCK_WAIT_MILLIS);
+                if (this.locks && hooks) {
                     this.#awaited++;
-                    // A browser can also refuse to use locks.
-                    void locks.request(key, { signal: patience.signal }, take).catch(() => patience.signal.aborted || take()).finally(() => {
+                    hooks.whenLeft(key, (isLeft) => {
                         this.#awaited--;
                         pageChanged();
+                        if (isLeft) {
+                            take();
+                        }
                     });
                 } else {
                     take();

@@ -22,10 +22,6 @@ export interface Facts {
     readonly uploading: boolean;
     /** Whether edits were rejected or have lost their place. */
     readonly returned: boolean;
-    /** Whether its store has edits that cannot be sent. */
-    readonly unsendable: boolean;
-    /** Whether the container that it has replaced has edits that it lacks. */
-    readonly replaced: boolean;
     /** Whether an image could not be added. */
     readonly failedFiles: boolean;
     /** Whether a control shows a value that the document lacks. */
@@ -37,7 +33,7 @@ export interface Facts {
 
 export interface Piece {
     /** `stranded` stands for the pending edits of a document that an error has closed. */
-    readonly kind: "edits" | "upload" | "stranded" | "returned" | "unsendable" | "replaced" | "file" | "comment" | "values";
+    readonly kind: "edits" | "upload" | "stranded" | "returned" | "file" | "comment" | "values";
     /** Whether it can still reach the service without being entered again. */
     readonly sendable: boolean;
     /** Whether it survives a reload. */
@@ -68,8 +64,6 @@ export function piecesOf(facts: Facts): Piece[] {
         ["upload",     open && facts.uploading,        true,       false,                    true,          false],
         ["stranded",   failed && facts.dirty,          afterLogin, storeWorks,               false,         true],
         ["returned",   current && facts.returned,      false,      storeWorks,               held,          true],
-        ["unsendable", current && facts.unsendable,    false,      storeWorks,               held,          true],
-        ["replaced",   hasStatus && facts.replaced,    false,      storeWorks,               held,          true],
         ["file",       hasStatus && facts.failedFiles, false,      false,                    false,         true],
         ["comment",    comments.length > 0,            true,       returns(comments),        false,         true],
         ["values",     values.length > 0 || typing,    typing,     returns(values),          held,          true],

@@ -69,12 +69,6 @@ export function recordReplacement(container: Container, replaced: NonNullable<St
     // Otherwise the latest container would keep all earlier ones in memory.
     replacements.delete(replaced.previous);
     replacements.set(container, { ...replaced, unsentEdits: [...earlier, ...replaced.unsentEdits] });
-    const previous = workOf(replaced.previous);
-    const shown = previous.items("replaced");
-    if (replaced.unsentEdits.length + shown.length > 0) {
-        workOf(container).set(replaced, { kind: "replaced", edits: [...shown.flatMap(({ edits }) => edits), ...replaced.unsentEdits] });
-    }
-    previous.dismiss("replaced");
 }
 
 /** Returns the connection of a document, and the object that emits `changed` after its edits. */

@@ -4,7 +4,7 @@
 import { setTracked, storagePrefixOf, storeHealthOf, storesOf, workHooksOf } from "../internal/hooks.js";
 import { soon } from "../internal/soon.js";
 import type { Session } from "../thalweg-local.js";
-import type { Container, ReturnedWork, UnsentEdit } from "../thalweg.js";
+import type { Container, ReturnedWork } from "../thalweg.js";
 import { addViewer, belongsTo, expectViewer, type Author } from "./authors.js";
 import type { Backlog } from "./backlog.js";
 import { piecesOf, type Piece } from "./pieces.js";
@@ -26,9 +26,7 @@ export type Item =
     /** An image that could not be added. */
     | { readonly kind: "file"; readonly file: Blob }
     /** The values in the document's forms, which tell themselves whether there are any, and whether they would end with the page. */
-    | { readonly kind: "values"; readonly exist: () => boolean; readonly atRisk: () => boolean }
-    /** Edits that can only be copied: those of a container that this one has replaced, or that do not fit a changed form. */
-    | { readonly kind: "replaced"; readonly edits: readonly UnsentEdit[] };
+    | { readonly kind: "values"; readonly exist: () => boolean; readonly atRisk: () => boolean };
 
 /** The reason with which `clearStore` closes containers. */
 export const CLEARED = "the store was cleared";
@@ -76,8 +74,6 @@ export class DocumentWork implements Author {
     hasStore: boolean;
     /** Its returned work, if the page watches that. */
     returned: readonly ReturnedWork[] | undefined;
-    /** The edits that wait in the store because they cannot be sent, while the application has no listener for them. */
-    unsendable: ReturnedWork | undefined;
     /** Whether the user has dismissed the edits that it had when it was closed. */
     dismissed = false;
     readonly #items = new Map<object, Item>();
@@ -146,8 +142,6 @@ export class DocumentWork implements Author {
             dirty: this.link.dirty && !this.dismissed,
             uploading: this.uploading,
             returned: (this.returned?.length ?? 0) > 0,
-            unsendable: this.unsendable !== undefined,
-            replaced: this.items("replaced").length > 0,
             failedFiles: this.items("file").length > 0,
             typing: typedValuesOf(this.link).unsaved,
             comments: this.items("comment").map(({ stored }) => stored),
@@ -183,18 +177,14 @@ export class DocumentWork implements Author {
 
     /** Adds or replaces an item, or removes it. It stays when its view ends, and when the document closes. */
     set(key: object, item: Item | undefined): void {
-        const { kind } = item ?? this.#items.get(key) ?? {};
         if (item ? this.#items.set(key, item) : this.#items.delete(key)) {
-            if (kind === "replaced") {
-                workHooksOf(this.link)?.keepShown?.(this.items(kind).flatMap(({ edits }) => edits));
-            }
             this.changed();
         }
     }
 
-    /** Removes the items of a kind, because the user has dismissed them. */
-    dismiss(kind: "file" | "replaced"): void {
-        this.#items.forEach((item, key) => item.kind === kind && this.set(key, undefined));
+    /** Removes the images that could not be added, because the user has dismissed them. */
+    dismissFiles(): void {
+        this.#items.forEach(({ kind }, key) => kind === "file" && this.set(key, undefined));
     }
 
     /** Notes that the store has passed the work of the closed document on to another container or session. */

@@ -1,6 +1,6 @@
 // Decides which documents a thalweg-status covers, and follows them.
 
-import { TAB_CHANGED, tabBacklogs, workHooksOf } from "../../internal/hooks.js";
+import { TAB_CHANGED, tabBacklogs } from "../../internal/hooks.js";
 import { belongsTo, type Author } from "../../stores/authors.js";
 import type { WaitingDocument } from "../../stores/backlog.js";
 import { wantedDocuments, type Wanted } from "../../stores/cache.js";
@@ -9,7 +9,6 @@ import { countReturned } from "../../stores/returned.js";
 import { statusStore, type Status } from "../../stores/status.js";
 import { all, type Store, type Unsubscribe } from "../../stores/store.js";
 import { page, pageChanged, trackedWork, watchPage, type DocumentWork } from "../../stores/work.js";
-import type { ReturnedWork } from "../../thalweg.js";
 import { problemsOf } from "./problems.js";
 import { leftDocuments, type LeftDocument } from "./tab.js";
 
@@ -28,16 +27,6 @@ const CHECK_MILLIS = 2_000;
 
 const active = new Set<Documents>();
 let keys = 0;
-
-/* Only `thalweg-status` shows the edits that cannot be sent. */
-function countUnsendable(work: DocumentWork): void {
-    const set = (edits: ReturnedWork | undefined) => {
-        work.unsendable = edits;
-        work.changed();
-    };
-    // A closed container cannot delete anything from its store, which then returns the work to the next one.
-    workHooksOf(work.link)?.watchUnsendable((edits) => set(edits && { ...edits, dismiss: () => (edits.dismiss(), set(undefined)) }));
-}
 
 /** The documents of one element. Each document is covered by its own element, or else by the first one of its author. */
 export class Documents {
@@ -126,7 +115,6 @@ export class Documents {
             const stop = all(work.container && problemsOf(work.container).subscribe(this.changed), store.subscribe(this.changed));
             this.#followed.set(work, { store, key: keys++, stop });
             countReturned(work);
-            countUnsendable(work);
         }
     }
 }

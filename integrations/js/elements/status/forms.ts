@@ -5,7 +5,7 @@ import { originOf } from "../../internal/origin.js";
 import { lastOf, valuesAlong } from "../../stores/places.js";
 import { displaysOf } from "../../stores/shown.js";
 import type { SharedTree } from "../../thalweg-tree.js";
-import type { Container, EditPlace } from "../../thalweg.js";
+import type { Container, EditPlace, UnsentEdit } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { inWords, titleOf } from "../values.js";
 import type { Notice } from "./notices.js";
@@ -66,6 +66,13 @@ export function splitFields(container: Container, work: Work, texts: Messages): 
         return found.get(place)!.map(({ label, text }) => ({ label: [title !== text && title, label].filter(Boolean).join(": "), text }));
     });
     return [words, found.size > 0 ? without(work, (place) => found.has(place)) : work];
+}
+
+/** Returns the value of an edit that does not fit a changed form. Only the edit tells what it was, and for which field. */
+export function wordsOfMisfit(document: Container, edit: UnsentEdit, texts: Messages): Words {
+    const { path = [], value } = placesOf(document, edit).at(-1) ?? {};
+    const text = wordsOf([{ document, edits: [edit] }]).map((each) => each.text).join("\n").trim();
+    return { label: inWords(path.findLast((key) => typeof key === "string") ?? ""), text: text || inText(typeof value === "boolean" ? value : "", texts) };
 }
 
 /** Returns the unsaved values of a document: those of forms with their labels, and all others. */

@@ -6,7 +6,7 @@ import type { Container, ReturnedItem, ReturnedWork } from "../../thalweg.js";
 import { isDatabase } from "../authors.js";
 import type { Messages } from "../messages/index.js";
 import { titleOf } from "../values.js";
-import { quoted, splitFields } from "./forms.js";
+import { quoted, splitFields, wordsOfMisfit } from "./forms.js";
 import type { Notice } from "./notices.js";
 import { wordsOf, type Work } from "./words.js";
 
@@ -75,12 +75,14 @@ export function itemNotices(container: Container, all: readonly ReturnedWork[], 
         const items = [...group.values()].flat();
         // Such an edit was saved, but may have had another effect than its author intended.
         const doubtful = items.every(({ key }) => key === "reasonConflict");
+        const misfits = items[0]!.key === "reasonMisfit"
+            && items.flatMap((item) => unshownIn(container, item).map((edit) => wordsOfMisfit(item.document, edit, texts)));
         const split = [...group].map(([work, own]) => wordsIn(container, work, own, texts));
         return {
             key: `returned ${text}`,
-            title: doubtful ? texts.noticeCheck : texts.noticeNotSaved,
+            title: doubtful || items[0]!.key === "reasonOutdated" ? texts.noticeCheck : texts.noticeNotSaved,
             text,
-            words: doubtful ? [] : [...split.flatMap(([fields]) => fields), ...wordsOf(split.map(([, rest]) => rest))],
+            words: doubtful ? [] : misfits || [...split.flatMap(([fields]) => fields), ...wordsOf(split.map(([, rest]) => rest))],
             dismiss: () => items.forEach((item) => item.dismiss()),
         };
     })];

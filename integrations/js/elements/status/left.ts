@@ -10,7 +10,6 @@ import type { Covered, Waiting } from "./documents.js";
 import { removalNotices } from "./forms.js";
 import type { Notice } from "./notices.js";
 import { closedNotice, closingText, problemsOf, quotaNotice } from "./problems.js";
-import { releaseNotices } from "./releases.js";
 import type { StatusProperties } from "./types.js";
 import { wordsOf, type Words } from "./words.js";
 
@@ -25,16 +24,22 @@ function dismissEdits(work: DocumentWork): void {
 export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Messages, describe: StatusProperties["describe"]): Notice[] {
     const { container } = work;
     const closed = (isMain || work.has("stranded")) && closedNotice(status, texts, container);
-    const hasProblems = isMain || !work.closed || work.has("returned", "unsendable", "replaced", "file", "values");
+    const hasProblems = isMain || !work.closed || work.has("returned", "file", "values");
     const files = work.items("file").map(({ file }) => ({ text: "", file }));
     const comments = work.items("comment").filter(({ lacksThread }) => lacksThread || !work.shown || work.closed || outdatedForms.has(work.link));
     return [
         // Edits that the store keeps are sent after the next login.
         closed && !isMain ? { ...closed, reload: false, ...!closed.kept && { dismiss: () => dismissEdits(work) } } : closed || quotaNotice(status, texts),
-        ...container && (!work.closed || work.has("replaced")) ? releaseNotices(container, isMain && !work.closed, texts) : [],
+        container !== undefined && isMain && !work.closed && outdatedForms.has(container) && {
+            key: "outdated",
+            title: texts.noticeFormChanged,
+            text: container.locked ? texts.reasonLockedForm : texts.reasonFormChanged,
+            words: [],
+            reload: !container.locked,
+        },
         ...container && hasProblems ? problemsOf(container).notices(status, texts, describe) : [],
         ...container && !work.closed ? removalNotices(container, texts) : [],
-        files.length > 0 && { key: "images", title: texts.noticeNotUploaded, text: texts.noticeAddAgain, words: files, dismiss: () => work.dismiss("file") },
+        files.length > 0 && { key: "images", title: texts.noticeNotUploaded, text: texts.noticeAddAgain, words: files, dismiss: () => work.dismissFiles() },
         comments.length > 0 && {
             key: "comments",
             title: texts.noticeCommentUnsent,

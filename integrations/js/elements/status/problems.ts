@@ -172,7 +172,7 @@ class Problems {
 
     /** Returns the notices without changing anything. */
     notices(status: Status, texts: Messages, describe: StatusProperties["describe"]): (Notice | false)[] {
-        const { returnedValues = [], replaced, full } = status;
+        const { returnedValues = [], full } = status;
         const explain: Explain = (problem, wording) => {
             const reason = wording ?? (problem.code === INVALID_ROW ? this.#invalidRow(problem, texts) : plainReason(problem, texts));
             const { code, key, arguments: values } = problem;
@@ -184,7 +184,6 @@ class Problems {
             !outdatedForms.has(this.container) && this.#needsReload()
                 && { key: "outdated", title: texts.noticeFormChanged, text: texts.reasonFormChanged, words: [], reload: true },
             this.#waiting(status, texts),
-            this.#unsendable(replaced, texts),
             full?.waiting === false && !this.#uploadDismissed && {
                 key: "upload",
                 title: texts.noticeNotUploaded,
@@ -227,20 +226,6 @@ class Problems {
                 dismiss: () => own.forEach((value) => value.dismiss()),
             };
         });
-    }
-
-    /* A store has the edits that a replacement has left out, too, and also those of closed tabs. */
-    #unsendable(replaced: Status["replaced"], texts: Messages): Notice | false {
-        const work = workOf(this.container);
-        const stored = work.has("unsendable") ? work.unsendable : undefined;
-        const shown = stored ?? (replaced && work.items("replaced").length > 0 ? { document: replaced.previous, edits: replaced.unsentEdits } : undefined);
-        return shown !== undefined && {
-            key: "replaced",
-            title: texts.noticeCheck,
-            text: replaced ? texts.reasonOutdated : texts.reasonUnsendable,
-            words: wordsOf([shown]),
-            dismiss: () => (stored?.dismiss(), work.dismiss("replaced")),
-        };
     }
 
     #waiting({ deferred, full, locked }: Status, texts: Messages): Notice | false {

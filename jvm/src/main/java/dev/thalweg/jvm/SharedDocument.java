@@ -229,6 +229,8 @@ public interface SharedDocument<T> extends Shared<T> {
     /**
      * Adds a listener for the same work, of which there can be any number. It receives all work that is not dismissed, oldest
      * first: now, and whenever that changes. All threads may repeat or dismiss its {@linkplain ReturnedWork#items items}.
+     * The list also has the edits that cannot be sent, unless a store passes them to a listener of {@link #onUnsentWork} or
+     * {@link #onUnsentEdit}.
      *
      * @param listener runs on the client's thread
      */

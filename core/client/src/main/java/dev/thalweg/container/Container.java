@@ -218,7 +218,8 @@ public interface Container {
 
     /**
      * Adds a listener for the same work, of which there can be any number. It receives all work that is not dismissed, oldest
-     * first: now, and whenever that changes. New work is listed before {@link ContainerEvent.Saved}.
+     * first: now, and whenever that changes. New work is listed before {@link ContainerEvent.Saved}. The list also has the
+     * edits that cannot be sent any more, such as those that a {@link Replacement} has left out.
      */
     Subscription watchReturnedWork(Listener<? super List<ReturnedWork<Container>>> listener);
 

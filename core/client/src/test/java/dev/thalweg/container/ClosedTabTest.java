@@ -9,6 +9,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.internal.DataTypes;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,8 @@ class ClosedTabTest {
 
         Tab(boolean online) {
             program = device.open(online);
-            program.opened.get().watchUnsendable(work -> unsendable = work);
+            Subscription _ = program.container()
+                    .watchReturnedWork(all -> unsendable = all.isEmpty() ? null : all.getLast());
             if (listens) {
                 program.opened.get().onUnsentEdit((edit, done) -> {
                     received.add(edit);

@@ -8,8 +8,8 @@ import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.RecentBatches;
 import dev.thalweg.container.internal.Replay;
 import dev.thalweg.container.internal.StoredOperation;
+import dev.thalweg.container.internal.device.BatchStore;
 import dev.thalweg.container.internal.device.StoredBatch;
-import dev.thalweg.container.internal.device.StoredBatches;
 import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.RepeatingKernel;
@@ -272,7 +272,7 @@ class RepeatedEditsTest {
         program.container().disconnect();
         root(program.container()).insert(0, List.of(TreeContent.of("dropped")));
         program.store();
-        StoredCopy copy = ((StoredBatches) ContainerRuntime.of(program.container()).store).copy;
+        StoredCopy copy = ((BatchStore) ContainerRuntime.of(program.container()).store).batches.copy;
         program.kill();
         upgrade("due");
         rig.service.log(rig.documentId).stream().skip(copy.end()).forEach(copy.messages::add);

@@ -1,7 +1,6 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.device.TabWork;
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -61,7 +60,7 @@ public final class Tab {
         TabWork present = Objects.requireNonNull(work);
         try {
             return present.exists()
-                    ? List.of((JsonObject) JsonValue.parse(present.record(JsonObject.EMPTY, JsonArray.of())))
+                    ? List.of((JsonObject) JsonValue.parse(present.record(JsonObject.EMPTY)))
                     : List.of();
         } catch (ProtocolException e) {
             throw new AssertionError(e);

@@ -561,7 +561,7 @@ public class JsContainer {
     }
 
     JsContainer sibling(Container other) {
-        return new JsContainer(other, platform, typed);
+        return other == container ? this : new JsContainer(other, platform, typed);
     }
 
     @JSExport

@@ -116,7 +116,7 @@ final class JsReturnedWork {
 
     @JSBody(params = {"seen", "edits", "reason", "dismiss"}, script = """
             return {document: seen, edits: edits, items: [], reason: reason, dismiss: dismiss};""")
-    static native JSObject work(Object seen, JSObject edits, String reason, JSObject dismiss);
+    private static native JSObject work(Object seen, JSObject edits, String reason, JSObject dismiss);
 
     @JSBody(params = {"state", "work", "ids", "reason", "target", "users", "act"}, script = """
             if (state.work !== work) {

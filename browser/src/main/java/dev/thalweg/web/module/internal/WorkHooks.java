@@ -3,16 +3,12 @@ package dev.thalweg.web.module.internal;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.ReturnedWork;
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.JsListeners;
 import dev.thalweg.web.module.internal.js.PageEvents;
-import dev.thalweg.web.module.internal.store.JsStore;
-import dev.thalweg.web.module.internal.store.TabRecord;
-import org.jspecify.annotations.Nullable;
+import dev.thalweg.web.module.internal.store.PageLocks;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
@@ -32,11 +28,6 @@ final class WorkHooks {
     }
 
     @JSFunctor
-    private interface Watch extends JSObject {
-        void start(JSObject listener);
-    }
-
-    @JSFunctor
     private interface IdTest extends JSObject {
         boolean test(String userId);
     }
@@ -49,6 +40,16 @@ final class WorkHooks {
     @JSFunctor
     private interface OwnerTest extends JSObject {
         boolean test(JSObject owner);
+    }
+
+    @JSFunctor
+    private interface Hold extends JSObject {
+        JSObject start(String key);
+    }
+
+    @JSFunctor
+    private interface Wait extends JSObject {
+        void start(String key, Flag listener);
     }
 
     @JSFunctor
@@ -85,12 +86,13 @@ final class WorkHooks {
         define(document, client, value -> {
             hooks.unsaved = value;
             hooks.report();
-        }, hooks::watchUnsendable, id -> client.user.owner(id) == null, () -> {
+        }, id -> client.user.owner(id) == null, () -> {
             JsonObject owner = document.user == null ? null : document.user.owner();
             return owner == null ? Js.undefined() : Js.out(owner);
         }, owner -> document.user == null
                 || Js.value(owner, "owner") instanceof JsonObject claim && document.user.owns(claim),
-                hooks::keepShown, () -> document.left);
+                JsListeners.function(hooks::keepNothing), () -> document.left, key -> PageLocks.hold(key),
+                (key, listener) -> PageLocks.whenLeft(key, free -> listener.set(free)));
         hooks.report();
     }
 
@@ -105,34 +107,11 @@ final class WorkHooks {
                 !container.disposed() && (container.dirty() || document.uploads.any() || unsaved));
     }
 
-    private void keepShown(JSObject edits) {
-        TabRecord tab = document.tab;
-        if (tab != null && Js.missing(edits)) {
-            tab.withhold();
-        } else if (tab != null && Js.value(edits, "edits") instanceof JsonArray shown) {
-            tab.setShown(shown);
+    private void keepNothing() {
+        if (document.tab != null) {
+            document.tab.withhold();
         }
     }
-
-    private void watchUnsendable(JSObject listener) {
-        JsStore store = document.store;
-        if (store != null && !document.container().disposed()) {
-            store.watchUnsendable(work -> tell(listener, toJs(work)));
-        }
-    }
-
-    private JSObject toJs(@Nullable ReturnedWork<Container> work) {
-        return work == null ? Js.undefined() : work(document.sibling(work.document()), JsStore.edits(work.edits()),
-                work.reason(), JsListeners.function(work::dismiss));
-    }
-
-    @JSBody(params = {"seen", "edits", "reason", "dismiss"}, script = """
-            return {document: seen, edits: edits, reason: reason, dismiss: dismiss};""")
-    private static native JSObject work(Object seen, JSObject edits, String reason, JSObject dismiss);
-
-    /* The store is about to write. */
-    @JSBody(params = {"listener", "work"}, script = "queueMicrotask(function() { listener(work); });")
-    private static native void tell(JSObject listener, JSObject work);
 
     /* Returns whether stores/backlog.ts listens. */
     @JSBody(params = {"client", "container", "again"}, script = """
@@ -141,9 +120,10 @@ final class WorkHooks {
             return !!listener;""")
     private static native boolean tellConnected(Object client, Object container, boolean again);
 
-    @JSBody(params = {"container", "client", "flag", "watch", "changes", "owner", "owns", "keep", "left"}, script = """
-            container[Symbol.for('thalweg.work')] = {client: client, setUnsaved: flag, watchUnsendable: watch, isChangingId: changes,
-              owner: owner, owns: owns, keepShown: keep, keepNothing: function() { keep(); }, isLeft: left};""")
-    private static native void define(Object container, Object client, Flag flag, Watch watch, IdTest changes,
-            Owner owner, OwnerTest owns, Watch keep, Condition left);
+    @JSBody(params = {"container", "client", "flag", "changes", "owner", "owns", "keep", "left", "hold",
+        "wait"}, script = """
+            container[Symbol.for('thalweg.work')] = {client: client, setUnsaved: flag, isChangingId: changes,
+              owner: owner, owns: owns, keepNothing: keep, isLeft: left, hold: hold, whenLeft: wait};""")
+    private static native void define(Object container, Object client, Flag flag, IdTest changes,
+            Owner owner, OwnerTest owns, JSObject keep, Condition left, Hold hold, Wait wait);
 }

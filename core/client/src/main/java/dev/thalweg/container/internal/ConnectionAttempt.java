@@ -186,7 +186,7 @@ final class ConnectionAttempt implements DeltaListener {
             connection.advanced();
         } else if (!writes || connection.readOnly()) {
             ready();
-        } else if (container.store != null && !container.store.prepare()) {
+        } else if (!container.store.prepare()) {
             return;
         } else if (container.submissions.late.withdraw()) {
             connection.advanced();

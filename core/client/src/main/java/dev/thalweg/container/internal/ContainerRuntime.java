@@ -17,8 +17,6 @@ import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.SummaryPolicy;
 import dev.thalweg.container.SummaryReport;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.device.StoreHooks;
-import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.container.internal.summary.Election;
 import dev.thalweg.container.internal.summary.ObservedContainer;
 import dev.thalweg.container.internal.summary.Summarizer;
@@ -72,8 +70,7 @@ public final class ContainerRuntime implements Container {
     public Replacement.@Nullable Cause cause;
     /** The initial objects that the program uses. */
     public ContainerSchema schema;
-    /** Null unless the container is kept in a store on the device, or its pending edits in a tab. */
-    public @Nullable StoreHooks store;
+    public WorkStore store = new WorkStore(this);
     /** Whether it is a draft, and whether that is being merged. See {@link OpenDraft}. */
     public boolean draft;
     public boolean merging;
@@ -199,15 +196,7 @@ public final class ContainerRuntime implements Container {
         if (draft) {
             throw new IllegalStateException("a draft cannot upload attachments: upload them to the document itself");
         }
-        DocumentService document = service();
-        Runnable upload = () -> parts.blobs.upload(document, bytes, outcome);
-        if (store != null && isStored()) {
-            store.uploadBlob(bytes, outcome);
-        } else if (deltas.checking()) {
-            history.ifSameDocument(document, outcome, upload);
-        } else {
-            upload.run();
-        }
+        store.uploadBlob(service(), bytes, outcome);
     }
 
     @Override
@@ -252,11 +241,7 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void replaceWhenOutdated(Listener<? super Replacement> listener) {
-        if (store == null || !isStored()) {
-            replaceWith(listener);
-        } else {
-            store.onReplacement(listener);
-        }
+        store.onReplacement(listener);
     }
 
     public void replaceWith(Listener<? super Replacement> listener) {
@@ -305,43 +290,32 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void onReturnedWork(Listener<? super ReturnedWork<Container>> listener) {
-        returned().listen(listener);
+        store.returned().listen(listener);
     }
 
     @Override
     public Subscription watchReturnedWork(Listener<? super List<ReturnedWork<Container>>> listener) {
-        return returned().watch(listener);
-    }
-
-    private ReturnedStates returned() {
-        ReturnedStates list = submissions.returns.list;
-        // A container that only shows a stored state has no work.
-        return list != null ? list
-                : isStored() ? new ReturnedStates(this, new StoredCopy()) : UnstoredReturns.of(this).returned;
+        return store.returned().watch(listener);
     }
 
     /** Lets the work for {@link #onReturnedWork} wait for its listener, unless this is a draft. */
     public void collectReturnedWork() {
-        if (!isStored() && !draft) {
-            var _ = UnstoredReturns.of(this);
+        if (!draft) {
+            var _ = store.returned();
         }
     }
 
     /** Returns a failure, once, if an edit has lost its place and there is neither a listener nor a store. */
     public @Nullable Failure takeUnreceivedWork() {
-        if (!(submissions.returns.keeper instanceof UnstoredReturns keeper) || keeper.returned.hasListener()) {
+        ReturnedStates list = submissions.returns.list;
+        if (list == null || list.hasListener() || store.isOnDevice()) {
             return null;
         }
         if (!dirty()) {
             // The event Saved precedes the end of the run.
             submissions.returns.end();
         }
-        return keeper.returned.takeUnreceived();
-    }
-
-    /** Returns whether a store on the device keeps the container. */
-    boolean isStored() {
-        return store != null && store.hasStore();
+        return list.takeUnreceived();
     }
 
     /** Returns the order of this container's batches. */
@@ -364,7 +338,7 @@ public final class ContainerRuntime implements Container {
             submissions.burst.end();
             connection.close(Failure.permanent(0, "disposed"));
         };
-        if (isStored()) {
+        if (store.isOnDevice()) {
             // A store would keep the first part of an edit, and the rest would be refused.
             submissions.afterEdit(close);
         } else {

@@ -73,7 +73,8 @@ public final class DeletedWork {
 
     /** Called before an operation of another client is applied to a channel. */
     void receiving(Channel channel) {
-        if (returns.watches() && !views.containsKey(channel) && (channel.pendingCount() > 0 || editsBehindHandles())) {
+        if (container.store.watches() && !views.containsKey(channel)
+                && (channel.pendingCount() > 0 || editsBehindHandles())) {
             EarlierView view = ChannelDriver.earlierView(channel.object(), container.sequenceNumber());
             if (view != null) {
                 views.put(channel, view);

@@ -86,10 +86,8 @@ final class EditTransfer implements PendingOp.Owner {
             }
         });
         previous.flush();
-        if (previous.store != null) {
-            // Further edits build on the new form.
-            previous.store.withdrawn(List.of(), false);
-        }
+        // Further edits build on the new form.
+        previous.store.withdrawn(List.of(), false);
     }
 
     private void send(ContainerRuntime container, List<PendingBatch> batches) {
@@ -124,7 +122,7 @@ final class EditTransfer implements PendingOp.Owner {
             if (!operations.isEmpty()) {
                 // Copies of a store recognize the batch by its id.
                 container.submissions.pending
-                        .add(new PendingBatch(operations, previous.store == null ? null : batch.batchId));
+                        .add(new PendingBatch(operations, previous.store.keepsBatches() ? batch.batchId : null));
             }
         }
         unchanged.forEach((channel, applied) -> expected.put(channel,
@@ -145,7 +143,7 @@ final class EditTransfer implements PendingOp.Owner {
             if (container.parts.recent.has(batch.resubmissionId(""))
                     || sender != null && sender.equals(batch.clientId())) {
                 arrived.add(batch);
-                sender = previous.store == null ? batch.clientId() : null;
+                sender = previous.store.keepsBatches() ? null : batch.clientId();
             }
         }
         return arrived;
@@ -205,7 +203,7 @@ final class EditTransfer implements PendingOp.Owner {
     }
 
     void refuse(PendingOp edit, String reason) {
-        refuse(edit, ReturnReasons.unsendable(reason));
+        refuse(edit, ReturnReasons.outdated(reason));
     }
 
     void refuse(PendingOp edit, Rejection reason) {

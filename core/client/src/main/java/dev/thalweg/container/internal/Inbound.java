@@ -75,9 +75,7 @@ public final class Inbound implements DeltaManager.Handler {
     @Override
     public void process(SequencedMessage message) {
         boolean live = container.connection.state() == ConnectionState.CONNECTED;
-        if (container.store != null) {
-            container.store.processing(message);
-        }
+        container.store.processing(message);
         withDelayedTasks(() -> dispatch(message, live));
         container.connection.advanced();
     }
@@ -250,7 +248,7 @@ public final class Inbound implements DeltaManager.Handler {
         switch (content) {
             case MessageDecoder.Content.Envelopes several -> {
                 if (!isDuplicate(message, clientId, several.marks())
-                        && (container.store == null || !container.store.acknowledge(several, context))) {
+                        && !container.store.acknowledge(several, context)) {
                     remoteEditAt = message.sequenceNumber();
                     envelopes(several.envelopes(), context);
                 }

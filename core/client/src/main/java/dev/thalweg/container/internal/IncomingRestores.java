@@ -87,7 +87,7 @@ public final class IncomingRestores {
                 source.sequences().forEach(sequence -> sequence.copies.shared = true);
                 var _ = ChannelDriver.reconcile(object);
                 source.sequences().forEach(sequence -> sequence.copies.shared = false);
-            } else if (container.store != null) {
+            } else if (container.store.keepsBatches()) {
                 // The store is about to forget what was concurrent to an undo. No position depends on that undo.
                 var _ = reconcile(channel);
             }
@@ -128,7 +128,7 @@ public final class IncomingRestores {
         /* A document that opens from a store first receives the restores of earlier sessions. */
         @Override
         public boolean own() {
-            return client.userId().equals(userId) && (wasCaughtUp || container.store == null);
+            return client.userId().equals(userId) && (wasCaughtUp || !container.store.keepsBatches());
         }
 
         @Override

@@ -134,7 +134,7 @@ public final class LateEdits {
             return false;
         }
         container.flush();
-        if (container.store == null) {
+        if (!container.store.keepsBatches()) {
             // Undos first yield to the received edits, and removals pass to copies. A store has done that already.
             container.inbound.withDelayedTasks(() -> {
                 if (container.restores.reconcile()) {

@@ -1,7 +1,6 @@
 package dev.thalweg.container.internal;
 
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
@@ -22,7 +21,7 @@ final class LaterValues {
     private final Set<@Nullable Object> index = new HashSet<>();
 
     /** Called before an edit is acknowledged. Returns whether a state has changed. */
-    boolean settle(List<StoredCopy> states, PendingOp.Edit saved, EditIds ids) {
+    boolean settle(List<ReturnedState> states, PendingOp.Edit saved, EditIds ids) {
         if (states.isEmpty()) {
             index.clear();
             return false;
@@ -36,12 +35,12 @@ final class LaterValues {
                     && !index.contains(List.of(CLEAR, saved.path()))) {
                 continue;
             }
-            for (StoredCopy state : states) {
+            for (ReturnedState state : states) {
                 List<UnsentEdit> edits = new ArrayList<>();
-                state.unsent.forEach(edit -> edits.add(edit.path().equals(saved.path()) && ids.isLater(id, edit.id())
+                state.edits.forEach(edit -> edits.add(edit.path().equals(saved.path()) && ids.isLater(id, edit.id())
                         ? without(edit, later) : edit));
-                if (!edits.equals(state.unsent)) {
-                    state.unsent = edits;
+                if (!edits.equals(state.edits)) {
+                    state.edits = edits;
                     changed = true;
                 }
             }
@@ -49,9 +48,9 @@ final class LaterValues {
         return changed;
     }
 
-    private void index(StoredCopy state) {
-        for (; state.indexed < state.unsent.size(); state.indexed++) {
-            UnsentEdit edit = state.unsent.get(state.indexed);
+    private void index(ReturnedState state) {
+        for (; state.indexed < state.edits.size(); state.indexed++) {
+            UnsentEdit edit = state.edits.get(state.indexed);
             index.add(edit.id());
             if (clears(edit)) {
                 index.add(List.of(CLEAR, edit.path()));

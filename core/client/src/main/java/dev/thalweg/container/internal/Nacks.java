@@ -175,7 +175,7 @@ public final class Nacks {
     }
 
     private void resumeIfDue() {
-        if (resumeAt == 0 || delay != null || container.store != null && !container.store.prepare()) {
+        if (resumeAt == 0 || delay != null || !container.store.prepare()) {
             return;
         }
         // Batches that are sent as they are keep their reference sequence numbers, so the service checks them.

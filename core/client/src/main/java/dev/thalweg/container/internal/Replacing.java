@@ -5,7 +5,6 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.EarlierView;
@@ -75,7 +74,7 @@ final class Replacing {
                             transfer.forgetSnapshots();
                             previous.submissions.reject(edit, 0);
                         });
-                        container.submissions.returns.keeper = new Collector();
+                        var _ = new Collector(container);
                         container.submissions.describeEdits();
                         advance();
                     }
@@ -207,11 +206,10 @@ final class Replacing {
         if (recreated || restored) {
             container.cause = recreated ? Replacement.Cause.RECREATED : Replacement.Cause.RESTORED;
             reason = recreated ? EditTransfer.DELETED : "the service has lost edits that it had acknowledged";
-            transfer.unsent.add(0,
-                    UnsentEdits.of("/", JsonNull.NULL, ReturnReasons.of(reason, "reasonOutdated", null)));
+            transfer.unsent.add(0, UnsentEdits.of("/", JsonNull.NULL, ReturnReasons.outdated(reason)));
         }
         container.submissions.returns.end();
-        container.submissions.returns.keeper = null;
+        var _ = new WorkStore(container);
         container.submissions.ids.count += previous.submissions.ids.count;
         // Neither container has received a message about such a deletion.
         Set<String> ids = new HashSet<>();
@@ -223,10 +221,10 @@ final class Replacing {
         }
         transfer.unsent.addAll(container.submissions.refused);
         container.submissions.refused.clear();
-        if (previous.isStored()) {
+        if (previous.store.isOnDevice()) {
             transfer.unsent.addAll(previous.submissions.refused);
         }
-        previous.submissions.returns.replaced(container, returned);
+        previous.submissions.returns.replaced(container, returned, transfer.unsent);
         previous.submissions.stored(transfer.refused);
         try {
             listener.on(new Replacement(container, transfer.unsent));
@@ -246,26 +244,27 @@ final class Replacing {
     }
 
     /** Collects what the new container returns. It copies no state, because the previous container shows the edits. */
-    private final class Collector implements Returns.Keeper {
+    private final class Collector extends WorkStore {
+        Collector(ContainerRuntime container) {
+            super(container);
+        }
+
         @Override
-        public boolean watches() {
+        public boolean collects() {
             return true;
         }
 
         @Override
-        public StoredCopy capture(Map<Channel, EarlierView> before) {
-            return new StoredCopy();
+        public ReturnedState capture(Map<Channel, EarlierView> before) {
+            return ReturnedState.of(List.of());
         }
 
         @Override
-        public void began(StoredCopy state) {}
+        public void began(ReturnedState state) {}
 
         @Override
-        public void ended(StoredCopy state) {
-            returned.addAll(state.unsent);
+        public void ended(ReturnedState state) {
+            returned.addAll(state.edits);
         }
-
-        @Override
-        public void continueIn(ContainerRuntime replacement) {}
     }
 }

@@ -2,10 +2,10 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.internal.device.ReplayStore;
 import dev.thalweg.container.internal.device.StoredBatch;
 import dev.thalweg.container.internal.device.StoredBatches;
 import dev.thalweg.container.internal.device.StoredCopy;
-import dev.thalweg.container.internal.device.StoredReturns;
 import dev.thalweg.container.internal.summary.SummaryBase;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.driver.DocumentService.StoredSummary;
@@ -125,7 +125,7 @@ public final class Replay {
         }
         ContainerRuntime container = Loader.readLazily(services, schema, base);
         StoredBatches batches = new StoredBatches(container);
-        container.submissions.returns.keeper = new StoredReturns(batches, copy);
+        var _ = new ReplayStore(batches, copy);
         container.begin(services.service().open(documentId), SummaryBase.of(base),
                 SummaryBase.protocol(base).minimumSequenceNumber(), List.of(), null);
         // The service's next summary cannot refer to this one.
@@ -219,7 +219,7 @@ public final class Replay {
                 placed.addAll(batch.operations);
             }
         }
-        current.container.submissions.returns.returnUnplaced(placed, copy.atLastEdit());
+        current.container.submissions.returns.returnUnplaced(List.of(), placed, new ReturnedState(copy.atLastEdit()));
     }
 
     /*

@@ -16,8 +16,7 @@ public final class ReturnReasons {
     static final Rejection DEPENDENT = of("it needs an edit that was rejected", "reasonDependent", null);
     /** For an edit that is still pending. */
     static final Rejection PENDING = new Rejection("not acknowledged", null, "pending");
-    static final Rejection OUTDATED = of("The document had to be loaded again before this edit was saved",
-            "reasonOutdated", null);
+    static final Rejection OUTDATED = outdated("The document had to be loaded again before this edit was saved");
 
     private ReturnReasons() {}
 
@@ -35,6 +34,11 @@ public final class ReturnReasons {
     /** Returns one for an edit that cannot be sent, with a sentence for developers. */
     public static Rejection unsendable(String sentence) {
         return of(sentence, "reasonUnsendable", null);
+    }
+
+    /** Does the same for one that a container has left out which replaces another. */
+    static Rejection outdated(String sentence) {
+        return of(sentence, "reasonOutdated", null);
     }
 
     static Rejection of(String sentence, String key, @Nullable String code) {

@@ -4,7 +4,6 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ReturnedItem;
 import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.SharedObject;
@@ -31,30 +30,30 @@ final class ReturnedPiece {
     boolean told;
 
     private final ReturnedStates list;
-    private final StoredCopy state;
+    private final ReturnedState state;
     private @Nullable Container document;
     /* It stays the same object for as long as the state has the same list of edits. */
     private @Nullable ReturnedWork<Container> work;
     private List<UnsentEdit> edits = List.of();
 
-    ReturnedPiece(ReturnedStates list, StoredCopy state, ContainerRuntime origin) {
+    ReturnedPiece(ReturnedStates list, ReturnedState state, ContainerRuntime origin) {
         this.list = list;
         this.state = state;
         this.origin = origin;
     }
 
     ReturnedWork<Container> work() {
-        Container seen = document == null ? list.documents.apply(state, origin) : document;
+        Container seen = document == null ? list.documents.apply(state.document, origin) : document;
         document = seen;
-        if (work == null || edits != state.unsent) {
+        if (work == null || edits != state.edits) {
             edits = new ArrayList<>();
-            for (UnsentEdit stored : withoutDoubles(state.unsent)) {
+            for (UnsentEdit stored : withoutDoubles(state.edits)) {
                 UnsentEdit edit = UnsentEdits.withPlaces(stored, origin);
                 // Items find their edits by these.
                 edits.add(!edit.id().isEmpty() ? edit : UnsentEdits.with(edit, edit.places(),
                         edit.labels().with("id", JsonValue.of(list.container().submissions.ids.next()))));
             }
-            state.unsent = edits;
+            state.edits = edits;
             state.indexed = 0;
             List<ReturnedItem> items = new ArrayList<>();
             ReturnedItems.of(edits).forEach(each -> items.add(new Item(each)));
@@ -153,7 +152,7 @@ final class ReturnedPiece {
         private List<UnsentEdit> select(boolean mine) {
             Set<String> ids = new HashSet<>();
             own.forEach(edit -> ids.add(edit.id()));
-            List<UnsentEdit> selected = new ArrayList<>(state.unsent);
+            List<UnsentEdit> selected = new ArrayList<>(state.edits);
             selected.removeIf(edit -> ids.contains(edit.id()) != mine);
             return selected;
         }

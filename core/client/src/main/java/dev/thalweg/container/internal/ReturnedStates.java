@@ -4,8 +4,8 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoredCopy;
-import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +34,21 @@ public class ReturnedStates {
     public BiFunction<StoredCopy, ContainerRuntime, Container> documents = ReturnedStates::replay;
     /** Receives the work for which the application has neither a listener nor a watcher. */
     public @Nullable Listener<? super ReturnedWork<Container>> fallback;
+    /** Returns the {@link ReturnedState#history} of the state at a sequence number. */
+    public IntFunction<@Nullable StoredCopy> history = sequenceNumber -> null;
+    /** Whether it has ever had a watcher. */
+    public boolean watched;
 
     private final StoredCopy holder;
-    private final Map<StoredCopy, ReturnedPiece> pieces = new HashMap<>();
+    private final Map<ReturnedState, ReturnedPiece> pieces = new HashMap<>();
     private final Listeners<List<ReturnedWork<Container>>> watchers = new Listeners<>();
     private final LaterValues laterValues = new LaterValues();
     private ContainerRuntime container;
     private @Nullable Listener<? super ReturnedWork<Container>> listener;
-    private boolean watched;
+    /* The state that takes the edits which a container without a store cannot send, until it is delivered. */
+    private @Nullable ReturnedState filling;
+    /* What a store on the device has for the listeners of unsent edits. It is none of the states. */
+    private @Nullable ReturnedState stored;
     /* What the watchers have received last, and whether they are receiving it. */
     private List<ReturnedWork<Container>> listed = List.of();
     private boolean telling;
@@ -54,7 +62,7 @@ public class ReturnedStates {
     }
 
     /** Returns all states, oldest first, including the one that still collects its edits. */
-    public List<StoredCopy> states() {
+    public List<ReturnedState> states() {
         return holder.returned;
     }
 
@@ -65,23 +73,17 @@ public class ReturnedStates {
     /** Called with a container that replaces the present one. */
     public void continueIn(ContainerRuntime next) {
         container = next;
+        filling = null;
         next.submissions.returns.list = this;
         next.submissions.describeEdits();
     }
 
     /** Called when the document was loaded from the service again, because that may have erased or replaced a user. */
     public void forgetUsers() {
-        for (StoredCopy state : states()) {
+        for (ReturnedState state : states()) {
             List<UnsentEdit> edits = new ArrayList<>();
-            for (UnsentEdit edit : state.unsent) {
-                // The nodes of the previous container are left out, too.
-                List<EditPlace> places = new ArrayList<>();
-                edit.places()
-                        .forEach(place -> places
-                                .add(new EditPlace(EditMarks.without(place.toJson(), UnsentEdits.USERS))));
-                edits.add(UnsentEdits.with(edit, places, edit.labels()));
-            }
-            state.unsent = edits;
+            state.edits.forEach(edit -> edits.add(UnsentEdits.withoutUsers(edit, edit.labels())));
+            state.edits = edits;
         }
         deliverSoon();
     }
@@ -89,7 +91,7 @@ public class ReturnedStates {
     /** Sets the only listener. It also receives what a store has given to the previous one. */
     void listen(Listener<? super ReturnedWork<Container>> next) {
         listener = next;
-        listening(container.isStored());
+        listening(container.store.isOnDevice());
     }
 
     Subscription watch(Listener<? super List<ReturnedWork<Container>>> watcher) {
@@ -122,14 +124,43 @@ public class ReturnedStates {
         return failure;
     }
 
-    public void began(StoredCopy state) {
+    /** See {@link WorkStore#capture}. */
+    ReturnedState capture(ContainerRuntime origin, Map<Channel, EarlierView> before) {
+        boolean present = before.isEmpty() || new ArrayList<>(before.values()).contains(null);
+        StoredCopy leading = history.apply(origin.sequenceNumber() - (present ? 0 : 1));
+        ReturnedState state = new ReturnedState(PresentState.of(origin, before));
+        state.history = leading;
+        return state;
+    }
+
+    /** Lists edits that a container without a store cannot send. In a tab, they wait for the first watcher. */
+    void addUnsent(ContainerRuntime origin, List<UnsentEdit> edits) {
+        if (watched || keeping != null) {
+            ReturnedState state = filling == null ? ReturnedState.of(List.of()) : filling;
+            filling = state;
+            state.unsent = true;
+            for (UnsentEdit edit : edits) {
+                if (!UnsentEdits.isUpgrade(edit)) {
+                    state.add(edit);
+                }
+            }
+            offer(origin, state);
+        }
+    }
+
+    /** Lists the unsent edits of a store on the device. Those that are dismissed leave the state. */
+    public void setStored(@Nullable ReturnedState state) {
+        stored = state;
+    }
+
+    public void began(ReturnedState state) {
         holder.addReturned(state);
         changed();
     }
 
     /** Offers a state of a container without a store, whose edits are complete. */
-    void ended(ContainerRuntime origin, StoredCopy state) {
-        for (UnsentEdit edit : state.unsent) {
+    void ended(ContainerRuntime origin, ReturnedState state) {
+        for (UnsentEdit edit : state.edits) {
             if (!hasListener() && ReturnReasons.is(ReturnReasons.PLACE_DELETED, edit)) {
                 unreceived = Failure.permanent(409, "the edit had no effect: " + edit.reason());
             }
@@ -138,9 +169,9 @@ public class ReturnedStates {
     }
 
     /** Does the same without a failure for {@link #takeUnreceived}. */
-    public void offer(ContainerRuntime origin, StoredCopy state) {
+    public void offer(ContainerRuntime origin, ReturnedState state) {
         holder.removeReturned(state);
-        if (!state.unsent.isEmpty()) {
+        if (!state.edits.isEmpty()) {
             holder.addReturned(state);
             pieces.put(state, new ReturnedPiece(this, state, origin));
             if (!hasListener() && pieces.size() > MAX_WAITING) {
@@ -158,8 +189,8 @@ public class ReturnedStates {
     }
 
     /** Gives a state other edits. A page may dismiss many items in one turn. */
-    void replace(StoredCopy state, List<UnsentEdit> edits) {
-        state.unsent = edits;
+    void replace(ReturnedState state, List<UnsentEdit> edits) {
+        state.edits = edits;
         if (edits.isEmpty()) {
             remove(state);
         }
@@ -167,17 +198,19 @@ public class ReturnedStates {
         container.services.timers().afterTurn(this::deliver);
     }
 
-    void dismiss(StoredCopy state) {
-        if (states().contains(state)) {
+    void dismiss(ReturnedState state) {
+        if (state == stored || states().contains(state)) {
+            state.edits = state == stored ? List.of() : state.edits;
             remove(state);
             changed();
             deliver();
         }
     }
 
-    private void remove(StoredCopy state) {
+    private void remove(ReturnedState state) {
         holder.removeReturned(state);
         pieces.remove(state);
+        stored = state == stored ? null : stored;
     }
 
     /* A run can end in the middle of a withdrawal, when a listener must not edit. */
@@ -194,12 +227,17 @@ public class ReturnedStates {
         }
         List<ReturnedWork<Container>> all = new ArrayList<>();
         List<ReturnedWork<Container>> fresh = new ArrayList<>();
-        for (StoredCopy state : states()) {
-            if (!container.submissions.returns.isOpen(state)) {
+        List<ReturnedState> states = new ArrayList<>(states());
+        if (stored != null) {
+            states.add(stored);
+        }
+        filling = null;
+        for (ReturnedState state : states) {
+            if (!container.submissions.returns.isOpen(state) && (watched || !state.unsent)) {
                 ReturnedPiece piece = pieces.computeIfAbsent(state,
                         absent -> new ReturnedPiece(this, state, container));
                 ReturnedWork<Container> work = piece.work();
-                if (!piece.told && receiver != null) {
+                if (!piece.told && receiver != null && !state.unsent) {
                     piece.told = true;
                     fresh.add(work);
                 }
@@ -211,7 +249,7 @@ public class ReturnedStates {
                 }
             }
         }
-        pieces.keySet().retainAll(states());
+        pieces.keySet().retainAll(states);
         if (!telling && !all.equals(listed)) {
             // A watcher can dismiss work. The others then receive both lists in their order.
             listed = all;

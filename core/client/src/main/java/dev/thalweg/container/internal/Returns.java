@@ -2,7 +2,6 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoredBlobs;
-import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.protocol.internal.Rejection;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the edits that are rejected or arrive in a deleted place, and the state of the document that showed them. */
 /*
  * A run begins with the first such edit, and ends when none of the batches that were pending then is pending any more.
- * One state shows all its edits. That state is a StoredCopy, whose unsent edits are those of the run.
+ * One state shows all its edits.
  *
  *   state       run  prepared  entered by
  *   idle        -    -         end
@@ -30,29 +29,6 @@ import org.jspecify.annotations.Nullable;
  * run in endIfDecided while such a batch is pending.
  */
 public final class Returns {
-    /** Copies states and takes care of them. A container has one if it has a store, or collects its returned work. */
-    public interface Keeper {
-        /** Returns whether the edits that the current message makes ineffective are to be returned. */
-        boolean watches();
-
-        /**
-         * Returns a copy of the present state with the pending edits.
-         *
-         * @param before what the channels that the current message has changed have shown before it, which the copy must
-         *               show. If there are none, no pending batch is on its way
-         */
-        StoredCopy capture(Map<Channel, EarlierView> before);
-
-        /** Called when a state has its first edits. */
-        void began(StoredCopy state);
-
-        /** Called when its edits are complete. There are none if their places have been brought back. */
-        void ended(StoredCopy state);
-
-        /** Called with the container that replaces this one. */
-        void continueIn(ContainerRuntime next);
-    }
-
     /** The edits of a withdrawn batch. There is at least one. */
     static final class Withdrawn {
         final @Nullable String id;
@@ -65,7 +41,7 @@ public final class Returns {
     }
 
     private static final class Run {
-        final StoredCopy state;
+        final ReturnedState state;
         /* The number of the newest batch that the state shows. */
         final int newest;
         /* For each edit, whether it is still missing. Another user can undo a deletion. */
@@ -85,10 +61,9 @@ public final class Returns {
         /* Whether an operation was acknowledged since it began, or since the last restore. */
         boolean acknowledged;
 
-        Run(StoredCopy state, int newest) {
+        Run(ReturnedState state, int newest) {
             this.state = state;
             this.newest = newest;
-            state.unsent = new ArrayList<>();
         }
 
         void add(UnsentEdit edit, BooleanSupplier test) {
@@ -121,10 +96,8 @@ public final class Returns {
         }
     }
 
-    public @Nullable Keeper keeper;
     /** The work that has returned so far, if an application can ask for it. */
-    @Nullable
-    ReturnedStates list;
+    public @Nullable ReturnedStates list;
     public final DeletedWork deletions;
     private final ContainerRuntime container;
     private @Nullable Run run;
@@ -136,7 +109,7 @@ public final class Returns {
     }
 
     /** Returns whether more edits may be added to a state. */
-    public boolean isOpen(StoredCopy state) {
+    public boolean isOpen(ReturnedState state) {
         return run != null && run.state == state;
     }
 
@@ -151,13 +124,14 @@ public final class Returns {
             deletions.renew();
             for (int i = 0; i < run.missing.size(); i++) {
                 if (run.missing.get(i).getAsBoolean()) {
-                    run.beforeWithdrawal.put(run.state.unsent.get(i).id(), i);
+                    run.beforeWithdrawal.put(run.state.edits.get(i).id(), i);
                 }
             }
         }
         int newest = container.submissions.latest();
-        if (keeper != null && !collectsRejections(newest) && (prepared == null || prepared.newest < newest)) {
-            prepared = new Run(keeper.capture(Map.of()), newest);
+        if (container.store.collects() && !collectsRejections(newest)
+                && (prepared == null || prepared.newest < newest)) {
+            prepared = new Run(container.store.capture(Map.of()), newest);
             prepared.rejections = true;
             prepared.state.rejection = true;
             for (PendingBatch batch : container.submissions.pending.batches) {
@@ -194,7 +168,7 @@ public final class Returns {
             run = later;
         }
         Run present = run;
-        if (present != null && keeper != null && !batches.isEmpty()) {
+        if (present != null && !batches.isEmpty()) {
             boolean first = present.missing.isEmpty();
             for (Withdrawn batch : batches) {
                 List<UnsentEdit> typed = present.typed.get(batch.id);
@@ -211,13 +185,18 @@ public final class Returns {
                 }
             }
             if (first) {
-                keeper.began(present.state);
+                container.store.began(present.state);
             }
         }
     }
 
-    /** Called when the container is replaced, with its edits that the next one has sent without an effect. */
-    void replaced(ContainerRuntime replacement, List<UnsentEdit> edits) {
+    /**
+     * Called when the container is replaced.
+     *
+     * @param edits  those that the next one has sent without an effect
+     * @param unsent those that it could not send
+     */
+    void replaced(ContainerRuntime replacement, List<UnsentEdit> edits, List<UnsentEdit> unsent) {
         end();
         if (!edits.isEmpty()) {
             rejecting();
@@ -226,18 +205,31 @@ public final class Returns {
             rejected(each, 0);
             end();
         }
-        if (keeper != null) {
-            keeper.continueIn(replacement);
+        unsent(unsent);
+        // A store on the device follows the next container by itself.
+        if (list != null && !container.store.isOnDevice()) {
+            list.continueIn(replacement);
+            list.forgetUsers();
+        }
+    }
+
+    /** Lists edits that cannot be sent. A store on the device takes them over instead. */
+    void unsent(List<UnsentEdit> edits) {
+        if (list != null && !container.store.isOnDevice()) {
+            list.addUnsent(container, edits);
         }
     }
 
     /** Returns all pending edits to the application, because the container is about to close and nothing replaces it. */
     void returnPending(Rejection reason) {
         end();
-        StoredCopy state = StoredCopy.of(pendingEdits(reason));
-        if (keeper != null && !state.unsent.isEmpty()) {
-            keeper.began(state);
-            keeper.ended(state);
+        returnWhole(ReturnedState.of(pendingEdits(reason)));
+    }
+
+    private void returnWhole(ReturnedState state) {
+        if (container.store.collects() && !state.edits.isEmpty()) {
+            container.store.began(state);
+            container.store.ended(state);
         }
     }
 
@@ -256,11 +248,6 @@ public final class Returns {
         return edits;
     }
 
-    /** Returns whether the edits that the current message makes ineffective are to be returned. */
-    boolean watches() {
-        return keeper != null && keeper.watches();
-    }
-
     /** Returns whether all pending edits of a channel are being returned. */
     boolean has(Channel channel) {
         return run != null && run.newest >= container.submissions.latest() && run.complete.contains(channel);
@@ -277,37 +264,35 @@ public final class Returns {
      * Adds an edit whose place the current message has deleted.
      *
      * @param missing checks later whether that is still so
-     * @param before  see {@link Keeper#capture}
+     * @param before  see {@link WorkStore#capture}
      */
     void deleted(UnsentEdit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {
-        Keeper keeping = keeper;
-        if (keeping == null) {
+        if (!container.store.collects()) {
             return;
         }
         if (run != null && run.newest >= container.submissions.latest() && container.sequenceNumber() <= run.until) {
             run.add(edit, missing);
             return;
         }
-        Run begun = new Run(keeping.capture(before), container.submissions.latest());
+        Run begun = new Run(container.store.capture(before), container.submissions.latest());
         begun.add(edit, missing);
         Run previous = run;
         end();
-        if (previous != null && previous.state.unsent.size() < previous.missing.size()) {
+        if (previous != null && previous.state.edits.size() < previous.missing.size()) {
             // This message may have brought back a place, which the state before it does not show.
             begun.until = container.sequenceNumber();
         }
         run = begun;
-        keeping.began(begun.state);
+        container.store.began(begun.state);
     }
 
     /** Runs a task that changes or adds pending edits, and returns those that lose their place. */
     void rearrange(@Nullable Channel channel, Runnable task) {
-        Keeper keeping = keeper;
-        if (keeping == null) {
+        if (!container.store.collects()) {
             task.run();
             return;
         }
-        StoredCopy state = keeping.capture(present(channel));
+        ReturnedState state = container.store.capture(present(channel));
         List<PendingOp> pending = new ArrayList<>();
         container.submissions.forEach(pending::add);
         List<PendingOp> placed = deletions.select(pending, true);
@@ -316,41 +301,35 @@ public final class Returns {
         deletions.renew();
         saved.removeAll(deletions.overtaken());
         // The replay of a later message can rearrange the edits as well.
-        returnUnplaced(saved, placed, state.atLastEdit());
+        state.document = state.document.atLastEdit();
+        returnUnplaced(saved, placed, state);
     }
 
-    /** Returns those of some pending edits that have no place, with a state that shows them. */
-    void returnUnplaced(List<PendingOp> edits, StoredCopy state) {
-        returnUnplaced(List.of(), edits, state);
-    }
-
-    /* `saved` has acknowledged edits that have just lost their place. */
-    private void returnUnplaced(List<PendingOp.Edit> saved, List<PendingOp> edits, StoredCopy state) {
-        Keeper keeping = keeper;
-        state.unsent = new ArrayList<>();
-        saved.forEach(edit -> state.unsent.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
-        deletions.select(edits, false)
-                .forEach(edit -> state.unsent.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
-        if (keeping != null && !state.unsent.isEmpty()) {
-            keeping.began(state);
-            keeping.ended(state);
-        }
+    /**
+     * Returns those of some pending edits that have no place, with a state that shows them.
+     *
+     * @param saved acknowledged edits that have just lost their place
+     */
+    void returnUnplaced(List<PendingOp.Edit> saved, List<PendingOp> edits, ReturnedState state) {
+        saved.forEach(edit -> state.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
+        deletions.select(edits, false).forEach(edit -> state.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
+        returnWhole(state);
     }
 
     /** Reports that an edit in a channel may not have had its intended effect. */
     void warn(Channel channel, String reason) {
-        if (watches()) {
+        if (container.store.watches()) {
             deleted(UnsentEdits.of(channel.path(), JsonNull.NULL, ReturnReasons.of(reason, "reasonConflict", null)),
                     () -> true, present(channel));
             endIfDecided();
         }
     }
 
-    /* Without a channel, a keeper without a store would rebase the pending batches, which may be on their way. */
+    /* Without a channel, a store in memory would rebase the pending batches, which may be on their way. */
     @SuppressWarnings("NullAway") // It takes null for the present state.
     private Map<Channel, EarlierView> present(@Nullable Channel channel) {
         Map<Channel, EarlierView> views = new HashMap<>();
-        if (keeper instanceof UnstoredReturns) {
+        if (!container.store.isOnDevice()) {
             views.put(channel, null);
         }
         return views;
@@ -427,18 +406,18 @@ public final class Returns {
         Run ended = run;
         run = null;
         prepared = null;
-        if (ended == null || keeper == null) {
+        if (ended == null) {
             return;
         }
         deletions.renew();
         List<UnsentEdit> edits = new ArrayList<>();
         for (int i = 0; i < ended.missing.size(); i++) {
             if (ended.missing.get(i).getAsBoolean()) {
-                edits.add(ended.state.unsent.get(i));
+                edits.add(ended.state.edits.get(i));
             }
         }
-        ended.state.unsent = edits;
-        keeper.ended(ended.state);
+        ended.state.edits = edits;
+        container.store.ended(ended.state);
     }
 
     /** Returns a closed container with the state of a replay. Without one, the current container is all there is. */

@@ -4,7 +4,6 @@ import dev.thalweg.bytes.Utf8;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.device.StoreHooks;
 import dev.thalweg.container.internal.device.StoredBatch;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Listener;
@@ -310,19 +309,16 @@ public final class Submissions implements BatchOrder {
     }
 
     void sendTogether(List<PendingOp> operations, @Nullable String batchId, int series) {
-        StoreHooks store = container.store;
         // A part is added before a store follows the container, and a store recognizes batches only by their ids.
-        PendingBatch batch = new PendingBatch(operations, store != null ? store.nextBatchId()
-                : operations.size() == 2 && operations.get(1) instanceof PendingOp.Alias alias
+        PendingBatch batch = new PendingBatch(operations,
+                container.store.batchId(operations.size() == 2 && operations.get(1) instanceof PendingOp.Alias alias
                         ? RecentBatches.id(alias.storeId(), 1)
-                        : batchId);
+                        : batchId));
         batch.reference = reference();
         batch.seen = batch.reference;
         batch.number = ++made;
         batch.series = series;
-        if (store != null) {
-            store.added(batch);
-        }
+        container.store.added(batch);
         transmit(batch);
     }
 
@@ -347,7 +343,7 @@ public final class Submissions implements BatchOrder {
         String clientId = container.connection.clientId();
         if (clientId != null) {
             OutboundMessage.Batch encoded = OutboundMessage.batch(batch.operations, batch.batchId,
-                    container.store == null ? 1 : batch.parts.size(), maxMessageSize,
+                    container.store.keepsBatches() ? batch.parts.size() : 1, maxMessageSize,
                     container.parts.metadata.allowed(), OutboundMessage.forRules(
                             container.inbound.remoteEditAt > batch.seen, container.schema.release()));
             List<OutboundMessage> messages = encoded.messages();
@@ -441,6 +437,7 @@ public final class Submissions implements BatchOrder {
     /** Reports an edit that is not resubmitted. */
     void refuse(UnsentEdit edit) {
         refused.add(edit);
+        returns.unsent(List.of(edit));
         container.inbound.afterMessage(() -> container.events.refused(edit));
     }
 
@@ -448,12 +445,7 @@ public final class Submissions implements BatchOrder {
     void resubmit() {
         withheld = false;
         held = false;
-        if (container.store != null) {
-            container.store.resubmit();
-        } else {
-            var _ = container.restores.reconcile();
-            transmitAll(rebase());
-        }
+        container.store.resubmit();
         notifyIfSaved();
     }
 
@@ -476,16 +468,13 @@ public final class Submissions implements BatchOrder {
     /** Removes the pending batches, and returns them with ids, and as they were before they were joined and sent. */
     public List<PendingBatch> takeSeparately() {
         late.mark();
-        StoreHooks store = container.store;
         List<PendingBatch> all = new ArrayList<>();
         for (PendingBatch batch : pending.drain()) {
             List<PendingOp> remaining = batch.remaining();
             boolean whole = remaining.size() == batch.operations.size();
             for (PendingBatch part : whole && !batch.parts.isEmpty() ? batch.parts : List.of(batch)) {
                 PendingBatch unsent = part.unsent(whole ? part.operations : remaining,
-                        part.batchId != null ? part.batchId
-                                : store == null ? part.resubmissionId(container.services.ids().uuid())
-                                        : store.nextBatchId());
+                        part.batchId != null ? part.batchId : container.store.resubmissionId(part));
                 unsent.inherited |= batch.clientId() != null;
                 all.add(unsent);
             }
@@ -503,7 +492,7 @@ public final class Submissions implements BatchOrder {
         PendingBatch previous = null;
         for (PendingBatch batch : batches) {
             candidates.add(new BatchJoining.Candidate(batch.bytes(),
-                    container.store == null
+                    !container.store.keepsBatches()
                             || previous != null && StoredBatch.distance(previous.batchId, batch.batchId) == 1,
                     previous != null && burst.joins(previous, batch)));
             previous = batch;
@@ -651,7 +640,7 @@ public final class Submissions implements BatchOrder {
     @Nullable
     String inFlightOn() {
         String clientId = pending.inFlightOn();
-        return clientId == null && container.store != null ? container.store.predecessor() : clientId;
+        return clientId == null ? container.store.predecessor() : clientId;
     }
 
     public void notifyIfSaved() {

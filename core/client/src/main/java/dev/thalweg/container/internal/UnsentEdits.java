@@ -6,6 +6,7 @@ import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EncodedPlaces;
 import dev.thalweg.dds.internal.PlacingKernel;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -89,6 +90,26 @@ public final class UnsentEdits {
             // It creates the tree.
         }
         return with(edit, places, edit.labels());
+    }
+
+    /** Returns an edit whose places name neither users nor the nodes of its container. */
+    public static UnsentEdit withoutUsers(UnsentEdit edit, JsonObject labels) {
+        List<EditPlace> places = new ArrayList<>();
+        edit.places().forEach(place -> places.add(new EditPlace(EditMarks.without(place.toJson(), USERS))));
+        return with(edit, places, labels);
+    }
+
+    /** Returns whether it only changes the schema of a tree. A view does that before it writes, so it is no work of the user. */
+    static boolean isUpgrade(UnsentEdit edit) {
+        if (!(edit.operation() instanceof JsonObject commit && commit.get("changeset") instanceof JsonArray changes)) {
+            return false;
+        }
+        for (JsonValue change : changes.values()) {
+            if (!(change instanceof JsonObject json && json.has("schema"))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     static UnsentEdit with(UnsentEdit edit, List<EditPlace> places, JsonObject labels) {

@@ -153,9 +153,7 @@ final class Withdrawing {
         if (reason != null) {
             submissions.returns.rejected(byBatch, newestAffected(batches, newest));
         }
-        if (container.store != null) {
-            container.store.withdrawn(reason != null && repeatable ? ids : List.of(), alone != null);
-        }
+        container.store.withdrawn(reason != null && repeatable ? ids : List.of(), alone != null);
         others.addAll(allocations);
         for (int i = others.size() - 1; i >= 0; i--) {
             if (reason != null) {

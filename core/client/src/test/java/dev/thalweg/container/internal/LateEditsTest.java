@@ -655,7 +655,7 @@ class LateEditsTest {
         List<JsonValue> saved = adaSaves(Conflict.CARD.hers);
         first.link.cut();
         rig.service.advance(10);
-        Objects.requireNonNull(ContainerRuntime.of(first.container()).store).withdrawn(List.of(), false);
+        ContainerRuntime.of(first.container()).store.withdrawn(List.of(), false);
         first.store();
         first.kill();
 

@@ -58,11 +58,6 @@ public final class DatabaseStore extends DeviceStore {
     }
 
     @JSFunctor
-    private interface Locked extends JSObject {
-        void accept(JSObject release);
-    }
-
-    @JSFunctor
     private interface Found extends JSObject {
         void accept(@Nullable String name);
     }
@@ -216,59 +211,13 @@ public final class DatabaseStore extends DeviceStore {
             }
             result.accept(release);
         };
-        if (hasWebLocks()) {
-            lock(prefix + stream, patience,
-                    release -> noting.accept(Js.missing(release) ? null : () -> unlock(release)));
+        if (PageLocks.exist()) {
+            PageLocks.lock(prefix + stream, patience,
+                    release -> noting.accept(Js.missing(release) ? null : () -> PageLocks.unlock(release)));
         } else {
             new DatabaseLock(prefix + stream, patience, noting).request();
         }
     }
-
-    /** Finds out whether no page holds a lock, or it is released within some milliseconds. */
-    static void isFree(String name, int patience, Consumer<Boolean> result) {
-        if (!hasWebLocks()) {
-            result.accept(true);
-            return;
-        }
-        lock(name, patience, release -> {
-            if (!Js.missing(release)) {
-                unlock(release);
-                result.accept(true);
-            } else if (patience > 0) {
-                // In a busy page, the timeout can overtake the lock.
-                isFree(name, 0, result);
-            } else {
-                result.accept(false);
-            }
-        });
-    }
-
-    @JSBody(script = "return !!(globalThis.navigator && navigator.locks);")
-    private static native boolean hasWebLocks();
-
-    /*
-     * If the browser refuses to use locks, every claim succeeds. WebKit takes the locks of a page in the back/forward cache
-     * away, and rejects their requests when the page is shown again.
-     */
-    @JSBody(params = {"name", "patience", "locked"}, script = """
-            var answer = function(release) { queueMicrotask(function() { locked(release); }); };
-            var unlocked = function(error) { answer(error && error.name === 'TimeoutError' ? null : function() {}); };
-            var held;
-            var request = function(options) {
-              var granted;
-              navigator.locks.request(name, options, function(lock) {
-                granted = lock;
-                if (!lock) { answer(null); } else if (!held) { held = new Promise(answer); }
-                return held;
-              }).catch(function(error) {
-                if (granted) { request({}); } else if (!held) { unlocked(error); }
-              });
-            };
-            request(patience ? { signal: AbortSignal.timeout(patience) } : { ifAvailable: true });""")
-    private static native void lock(String name, int patience, Locked locked);
-
-    @JSBody(params = "release", script = "release();")
-    private static native void unlock(JSObject release);
 
     @Override
     public void written(Open writer) {
@@ -286,7 +235,7 @@ public final class DatabaseStore extends DeviceStore {
                 return;
             }
             channel.send("");
-            if (!hasWebLocks()) {
+            if (!PageLocks.exist()) {
                 DatabaseLock.deleteAll(prefix);
             }
             for (String key : keys) {

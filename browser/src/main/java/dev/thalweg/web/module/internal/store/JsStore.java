@@ -5,7 +5,6 @@ import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoredContainer;
-import dev.thalweg.container.internal.device.UnsendableWork;
 import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
@@ -263,10 +262,6 @@ public final class JsStore {
     public void onUnsentEdit(JSObject listener) {
         JSObject function = Js.function(listener, "listener");
         stored.onUnsentEdit((edit, outcome) -> deliver(function, Js.out(edit.toJson()), outcome));
-    }
-
-    public void watchUnsendable(UnsendableWork observer) {
-        stored.watchUnsendable(observer);
     }
 
     /** @param wrap returns the JavaScript object of a container */

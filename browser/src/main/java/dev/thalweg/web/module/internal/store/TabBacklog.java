@@ -31,7 +31,7 @@ final class TabBacklog {
         install(client, tenant, senders, client.user.owner(tenant, "") != null, (key, id, typist, answer) -> {
             // One person can have another id in each document.
             DocumentUser user = client.userOf(tenant, id, null);
-            user.identify(() -> DatabaseStore.isFree(key, TabRecord.LOCK_MILLIS, free -> {
+            user.identify(() -> PageLocks.whenLeft(key, free -> {
                 JsonObject record = TabStorage.read(key);
                 JsonObject owner = TabRecord.ownerOf(record);
                 boolean own = owner == null ? typist.equals(user.id()) : user.owns(owner);

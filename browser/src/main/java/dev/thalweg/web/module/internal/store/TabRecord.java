@@ -2,7 +2,6 @@ package dev.thalweg.web.module.internal.store;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.device.TabWork;
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -31,15 +30,12 @@ public final class TabRecord {
     private static final int WRITE_MILLIS = 1_000;
     /* A long record is written less often, so that typing stays fluent. */
     private static final int CHARACTERS_PER_MILLI = 1_000;
-    /* A page that has just ended may still have its lock. */
-    static final int LOCK_MILLIS = 1_000;
 
     private final Place place;
     private final Container container;
     private final String key;
     private final TabWork work;
     private final Subscription events;
-    private JsonArray shown = JsonArray.of();
     private @Nullable Subscription timer;
     private @Nullable JSObject lock;
     private int length;
@@ -83,7 +79,7 @@ public final class TabRecord {
                 open(loaded, outcome);
                 return;
             }
-            user.identify(List.of(owner), null, () -> DatabaseStore.isFree(key, LOCK_MILLIS, free -> {
+            user.identify(List.of(owner), null, () -> PageLocks.whenLeft(key, free -> {
                 if (free && user.owns(owner) && setInUse(key, true)) {
                     taken.add(key);
                     records.add(record);
@@ -129,7 +125,7 @@ public final class TabRecord {
         work = new TabWork(container, this::changed);
         events = PageEvents.onVisibility((hidden, pageEnds) -> {
             ending = pageEnds;
-            if (hidden && exists()) {
+            if (hidden && work.exists()) {
                 container.flush();
             }
             write();
@@ -145,12 +141,6 @@ public final class TabRecord {
     public TabRecord continueIn(Container next) {
         end(true);
         return new TabRecord(place, next, null);
-    }
-
-    /** Sets the edits that the document lacks and that the page shows, beside the returned work. */
-    public void setShown(JsonArray edits) {
-        shown = edits;
-        changed();
     }
 
     /** Keeps nothing until the present work is saved, because it has a secret. */
@@ -169,15 +159,11 @@ public final class TabRecord {
         setInUse(key, false);
     }
 
-    private boolean exists() {
-        return work.exists() || shown.size() > 0;
-    }
-
     private void changed() {
         if (scheduled || ended) {
             return;
         }
-        if (ending || existed != exists()) {
+        if (ending || existed != work.exists()) {
             scheduled = true;
             place.platform.timers().afterTurn(() -> {
                 scheduled = false;
@@ -188,10 +174,10 @@ public final class TabRecord {
     }
 
     private void writeLater() {
-        if (timer == null && (lock != null || withheld || exists())) {
+        if (timer == null && (lock != null || withheld || work.exists())) {
             timer = place.platform.timers().schedule(Math.max(WRITE_MILLIS, length / CHARACTERS_PER_MILLI), () -> {
                 timer = null;
-                withheld &= exists();
+                withheld &= work.exists();
                 write();
                 // Between the keys of a typist, the lock stays.
                 if (!written) {
@@ -210,9 +196,9 @@ public final class TabRecord {
             return;
         }
         withheld |= written && BrowserStorage.get(key) == null;
-        existed = exists();
+        existed = work.exists();
         JsonObject owner = existed && !withheld ? place.user.owner() : null;
-        String record = owner == null ? null : work.record(owner, shown);
+        String record = owner == null ? null : work.record(owner);
         length = record == null ? 0 : record.length();
         if (record != null) {
             setInUse(key, true);
@@ -227,19 +213,12 @@ public final class TabRecord {
     private void setLocked(boolean locked) {
         JSObject held = lock;
         if (locked && held == null) {
-            lock = hold(key);
+            lock = PageLocks.hold(key);
         } else if (!locked && held != null) {
             lock = null;
             JsStore.call(held, held);
         }
     }
-
-    /* Returns the function that releases the lock. Insecure origins have no locks. */
-    @JSBody(params = "name", script = """
-            var release, released = new Promise(function(resolve) { release = resolve; });
-            if (navigator.locks) navigator.locks.request(name, function() { return released; }).catch(function() {});
-            return function() { release(); };""")
-    private static native JSObject hold(String name);
 
     /* Returns whether it was not in use. The set is global, because a page can have several programs of the package. */
     @JSBody(params = {"key", "used"}, script = """

@@ -1,18 +1,24 @@
 package dev.thalweg.container.internal.device;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.UnsentWork;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.ReturnReasons;
+import dev.thalweg.container.internal.ReturnedState;
 import dev.thalweg.container.internal.ReturnedStates;
 import dev.thalweg.container.internal.Returns;
+import dev.thalweg.container.internal.UnsentEdits;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +35,9 @@ final class Handover {
     private @Nullable BiConsumer<UnsentEdit, Outcome<Boolean>> editListener;
     private @Nullable BiConsumer<UnsentWork<Container>, Outcome<Boolean>> workListener;
     final ReturnedStates returned;
-    private @Nullable UnsendableWork observer;
-    /* The edits that it has received last. */
-    private List<UnsentEdit> observed = List.of();
+    /* While there is no listener: the edits as the list of returned work has them, and those of the copy with their ids there. */
+    private ReturnedState listed = ReturnedState.of(List.of());
+    private final Map<String, UnsentEdit> originals = new LinkedHashMap<>();
     private boolean delivering;
     /* Whether a listener has failed. The rest is delivered at the next opening, or when a listener is set. */
     private boolean suspended;
@@ -45,6 +51,7 @@ final class Handover {
         returned.documents = (state, origin) -> document(state);
         returned.keeping = () -> {
             if (!owner.isReleased()) {
+                removeDismissed();
                 owner.writer.changed(true);
             }
         };
@@ -65,27 +72,36 @@ final class Handover {
         deliver();
     }
 
-    void watch(UnsendableWork next) {
-        observer = next;
-        observed = List.of();
-        tellObserver();
-    }
-
-    private void tellObserver() {
-        UnsendableWork told = observer;
-        List<UnsentEdit> waiting = told == null || editListener != null || workListener != null ? List.of() : due();
-        if (told == null || waiting.equals(observed)) {
+    /** Lists the edits as returned work. They stay in the copy, so a listener that is set later still receives them. */
+    void list() {
+        List<UnsentEdit> waiting = editListener != null || workListener != null ? List.of() : due();
+        if (waiting.equals(new ArrayList<>(originals.values()))) {
             return;
         }
-        observed = waiting;
-        List<StoredCopy> kept = copy.kept;
-        told.changed(waiting.isEmpty() ? null
-                : new ReturnedWork<>(document(kept.isEmpty() ? copy : kept.get(kept.size() - 1)), waiting, () -> {
-                    if (!owner.isReleased() && copy.removeUnsent(waiting)) {
-                        copy.forget(kept);
-                        owner.writer.changed(true);
-                    }
-                }));
+        originals.clear();
+        listed = new ReturnedState(copy.kept.isEmpty() ? copy : copy.kept.get(copy.kept.size() - 1));
+        listed.unsent = true;
+        for (UnsentEdit edit : waiting) {
+            String id = edit.id().isEmpty() || originals.containsKey(edit.id())
+                    ? owner.container().submissions.ids.next()
+                    : edit.id();
+            // Without a key, a page would show a sentence for developers.
+            JsonObject labels = edit.labels().has("key") ? edit.labels() : ReturnReasons.unsendable("").labels();
+            originals.put(id, edit);
+            listed.add(UnsentEdits.withoutUsers(edit, labels.with("id", JsonValue.of(id))));
+        }
+        returned.setStored(waiting.isEmpty() ? null : listed);
+    }
+
+    private void removeDismissed() {
+        if (listed.edits.size() < originals.size()) {
+            Map<String, UnsentEdit> dismissed = new LinkedHashMap<>(originals);
+            listed.edits.forEach(edit -> dismissed.remove(edit.id()));
+            dismissed.forEach((id, edit) -> originals.remove(id));
+            if (copy.removeUnsent(new ArrayList<>(dismissed.values())) && due().isEmpty()) {
+                copy.forget(copy.kept);
+            }
+        }
     }
 
     private List<UnsentEdit> due() {
@@ -111,8 +127,8 @@ final class Handover {
 
     /** Calls the listeners if there is something for them. */
     void deliver() {
+        list();
         returned.deliver();
-        tellObserver();
         if (delivering) {
             return;
         }

@@ -3,6 +3,7 @@ package dev.thalweg.container.internal.device;
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.Outbox;
+import dev.thalweg.container.internal.ReturnedState;
 import dev.thalweg.container.internal.StoredOperation;
 import dev.thalweg.container.internal.UnsentEdits;
 import dev.thalweg.container.internal.summary.SummaryBase;
@@ -129,17 +130,21 @@ final class StoreFormat {
             copy.forget(copy.kept);
             states(json, "kept").forEach(copy::keep);
             if (json.has("returned")) {
-                copy.returned = states(json, "returned");
+                copy.returned = List.of();
+                for (StoredCopy document : states(json, "returned")) {
+                    ReturnedState state = new ReturnedState(document);
+                    state.edits.addAll(document.unsent);
+                    copy.addReturned(state);
+                }
             }
         }
         int index = 0;
         for (JsonValue edits : json.optionalArray("continued").values()) {
             if (index == copy.returned.size()) {
                 // The record with the document is damaged.
-                copy.addReturned(new StoredCopy());
-                copy.returned.get(index).unsent = new ArrayList<>();
+                copy.addReturned(ReturnedState.of(List.of()));
             }
-            copy.returned.get(index++).unsent.addAll(edits(edits));
+            copy.returned.get(index++).edits.addAll(edits(edits));
         }
         copy.clientId = json.string("clientId");
         copy.readOnly = json.optionalBool("readOnly", false);
@@ -267,14 +272,18 @@ final class StoreFormat {
         writer.endArray();
         if (returned == null) {
             write(copy.unsent, 0, writer.name("unsent"));
-            writeStates(copy.kept, writer.name("kept"), texts);
+            writer.name("kept").beginArray();
+            copy.kept.forEach(document -> writeState(document, List.of(), writer, texts));
+            writer.endArray();
             if (copy.base == null) {
-                writeStates(copy.returned, writer.name("returned"), texts);
+                writer.name("returned").beginArray();
+                copy.returned.forEach(state -> writeState(state.document, state.edits, writer, texts));
+                writer.endArray();
             }
         } else if (copy.base == null) {
             writer.name("continued").beginArray();
             for (int i = 0; i < returned.size(); i++) {
-                write(copy.returned.get(i).unsent, returned.get(i), writer);
+                write(copy.returned.get(i).edits, returned.get(i), writer);
             }
             writer.endArray();
         }
@@ -289,23 +298,23 @@ final class StoreFormat {
         writer.endArray();
     }
 
-    /* Each state is a summary record and a record of changes, which follow the JSON like the texts of a summary. */
-    private static void writeStates(List<StoredCopy> states, JsonWriter writer, StringBuilder texts) {
-        writer.beginArray();
-        for (StoredCopy state : states) {
-            boolean returned = !state.unsent.isEmpty();
-            String summary = state.base == null ? null : summaryText(1, state.base, state.atStart);
-            String changes = changesText(2, state, 0, -1, List.of(), 0, returned ? null : List.of());
-            if (summary != null && texts.length() + summary.length() + changes.length() <= MAX_KEPT) {
-                writer.beginArray().number(summary.length()).number(changes.length()).endArray();
-                texts.append(summary).append(changes);
-            } else if (returned) {
-                changes = changesText(1, StoredCopy.of(state.unsent), 0, -1, List.of(), 0, null);
-                writer.beginArray().number(changes.length()).endArray();
-                texts.append(changes);
-            }
+    /* A state is a summary record and a record of changes, which follow the JSON like the texts of a summary. */
+    private static void writeState(StoredCopy document, List<UnsentEdit> edits, JsonWriter writer,
+            StringBuilder texts) {
+        StoredCopy state = document.upTo(document.end());
+        state.unsent = edits;
+        String summary = state.base == null ? null : summaryText(1, state.base, state.atStart);
+        String changes = changesText(2, state, 0, -1, List.of(), 0, edits.isEmpty() ? List.of() : null);
+        if (summary != null && texts.length() + summary.length() + changes.length() <= MAX_KEPT) {
+            writer.beginArray().number(summary.length()).number(changes.length()).endArray();
+            texts.append(summary).append(changes);
+        } else if (!edits.isEmpty()) {
+            state = new StoredCopy();
+            state.unsent = edits;
+            changes = changesText(1, state, 0, -1, List.of(), 0, null);
+            writer.beginArray().number(changes.length()).endArray();
+            texts.append(changes);
         }
-        writer.endArray();
     }
 
     private static JsonWriter begin(int number, List<SequencedMessage> messages) {

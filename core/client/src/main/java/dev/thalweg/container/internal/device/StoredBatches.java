@@ -1,6 +1,5 @@
 package dev.thalweg.container.internal.device;
 
-import dev.thalweg.container.Replacement;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
@@ -12,14 +11,10 @@ import dev.thalweg.container.internal.RecentBatches;
 import dev.thalweg.container.internal.StoredOperation;
 import dev.thalweg.container.internal.Submissions;
 import dev.thalweg.container.internal.UnsentEdits;
-import dev.thalweg.dds.Handle;
-import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
-import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.replication.internal.DeviceStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,35 +31,18 @@ import org.jspecify.annotations.Nullable;
  * operations at the message's reference sequence number. A DDS then cannot tell it from its own. Anything else is a
  * conflict: the container stops before the message, and Replay builds another one in which the message is remote.
  */
-public final class StoredBatches implements StoreHooks, PendingOp.Owner {
+public final class StoredBatches implements PendingOp.Owner {
     public static final String NOT_REPEATED = "it has a result, or depends on a state that the store lacks";
-
-    /** The owner of a container that the application uses. */
-    interface Owner {
-        /** Called when the copy has changed. */
-        void changed(boolean urgent);
-
-        /** Reports when the store has the copy, or that it has failed. */
-        void whenStored(Outcome<Boolean> outcome);
-
-        /** Called when the container has stopped at a conflict. */
-        void conflict();
-
-        /** Called when the service has refused a blob. */
-        void failed(Failure failure);
-
-        void onReplacement(Listener<? super Replacement> listener);
-    }
 
     public final ContainerRuntime container;
     final StoredBlobs blobs;
     /** Receives the messages, the batches and the unsent edits. */
     public StoredCopy copy = new StoredCopy();
-    @Nullable
-    Owner owner;
-    /** Null unless only a tab keeps the batches. It is run when the copy has changed. */
-    @Nullable
-    Runnable inTab;
+    /** The store that has these batches at present. */
+    @SuppressWarnings("NullAway.Init")
+    BatchStore store;
+    /** The number of withdrawals that the store has not written yet. */
+    int unstoredWithdrawals;
     /** The sequence number of the message at which the container has stopped, or 0. */
     public int conflictAt;
     /** The batches and operations in that message. */
@@ -79,7 +57,6 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
     private int number;
     private final Set<String> origins = new HashSet<>();
     private boolean sending;
-    private int unstoredWithdrawals;
     /* The sequence number for which a withdrawal has rebased all batches since they were last sent, or -1. */
     private int rebasedAt = -1;
     /* While the copy names rejected batches: the result of the last rebase, which it lacks. */
@@ -99,21 +76,13 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
         origins.add(StoredBatch.origin(RecentBatches.id(origin, 0)));
         submissions.describeEdits();
         submissions.ids.origin = origin.substring(origin.length() - 8) + "-";
-        container.store = this;
     }
 
-    @Override
-    public boolean hasStore() {
-        return inTab == null;
-    }
-
-    @Override
-    public String nextBatchId() {
+    String nextBatchId() {
         return RecentBatches.id(origin, ++number);
     }
 
-    @Override
-    public void added(PendingBatch batch) {
+    void added(PendingBatch batch) {
         if (conflictAt > 0) {
             batch.reference = conflictAt - 1;
         }
@@ -125,79 +94,39 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
         }
         unstored = List.of();
         copy.batches.add(StoredBatch.of(batch, batch.reference));
-        changed(false);
     }
 
-    @Override
-    public void processing(SequencedMessage message) {
+    void processing(SequencedMessage message) {
         String clientId = message.clientId();
         if (clientId != null && submissions.expects(clientId)) {
             acknowledged(clientId, message.sequenceNumber());
         }
-        if (owner != null) {
-            copy.messages.add(message);
-            changed(false);
-        }
     }
 
-    @Override
-    public @Nullable String predecessor() {
+    @Nullable
+    String predecessor() {
         return !pending.isEmpty() && pending.getFirst().inherited ? copy.clientId : null;
     }
 
-    @Override
-    public boolean prepare() {
+    boolean prepare() {
         // A removal and its undo that have cancelled out are withdrawn from their batches.
         container.flush();
         container.inbound.withDelayedTasks(() -> {
             if (container.restores.reconcile()) {
-                withdrawn(List.of(), false);
+                store.withdrawn(List.of(), false);
             }
         });
         container.flush();
         return unstoredWithdrawals == 0 && blobs.prepare();
     }
 
-    /*
-     * Nothing is sent until the store has the change. After a crash, it would otherwise have later batches in a form that
-     * includes the withdrawn ones, and the service would have them in another.
-     */
-    @Override
-    public void withdrawn(List<String> ids, boolean alone) {
+    void withdrawn(List<String> ids, boolean alone) {
         if (alone && !copy.rejected.isEmpty()) {
             copy.rejected.addAll(ids);
             unstored.removeIf(batch -> ids.contains(batch.batchId));
         } else if (!alone || !copy.withdraw(ids.get(0))) {
             rebasedAt = container.sequenceNumber();
             rebase(rebasedAt, rebasedAt, ids.isEmpty() ? null : ids);
-        }
-        changed(true);
-        if (owner != null) {
-            unstoredWithdrawals++;
-            owner.whenStored(DeviceStore.always(() -> {
-                unstoredWithdrawals--;
-                container.connection.advanced();
-            }));
-        }
-    }
-
-    @Override
-    public void uploadBlob(byte[] bytes, Outcome<Handle> outcome) {
-        blobs.upload(bytes, outcome);
-    }
-
-    @Override
-    public void onReplacement(Listener<? super Replacement> listener) {
-        if (owner != null) {
-            owner.onReplacement(listener);
-        }
-    }
-
-    void changed(boolean urgent) {
-        if (owner != null) {
-            owner.changed(urgent);
-        } else if (inTab != null) {
-            inTab.run();
         }
     }
 
@@ -316,7 +245,7 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
             submissions.pending.add(batch);
         }
         submissions.referTo(container.sequenceNumber());
-        if (hasStore()) {
+        if (store.isOnDevice()) {
             dropped.addAll(submissions.refused);
             submissions.refused.clear();
         }
@@ -345,8 +274,7 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
         return found[0];
     }
 
-    @Override
-    public void resubmit() {
+    void resubmit() {
         String clientId = String.valueOf(container.clientId());
         // On the same connection, withheld operations and blobs have been dealt with.
         if (rebasedAt != container.sequenceNumber() || !clientId.equals(copy.clientId)) {
@@ -359,11 +287,9 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
         continuing = null;
         copy.clientId = clientId;
         submissions.transmitAll(submissions.pending.drain());
-        changed(true);
     }
 
-    @Override
-    public boolean acknowledge(MessageDecoder.Content.Envelopes content, OperationContext context) {
+    boolean acknowledge(MessageDecoder.Content.Envelopes content, OperationContext context) {
         MessageDecoder.Marks marks = content.marks();
         String id = marks.batchId();
         boolean continues = context.clientId().equals(continuing) && !pending.isEmpty();
@@ -392,9 +318,7 @@ public final class StoredBatches implements StoreHooks, PendingOp.Owner {
             conflicting = marks;
             conflictingEnvelopes = content.envelopes();
             container.connection.outdate("another client has sent the same edits in another form");
-            if (owner != null) {
-                owner.conflict();
-            }
+            store.conflict();
         }
         return true;
     }

@@ -223,9 +223,7 @@ public final class StoredBlobs {
         UnsentEdit edit = unsent(blob, failure.code(), !isFinal(failure),
                 Reasons.uploadRefused(failure.message()));
         batches.copy.addUnsent(List.of(edit));
-        if (batches.owner != null) {
-            batches.owner.failed(failure(edit));
-        }
+        batches.store.refused(failure(edit));
     }
 
     /** Returns a blob with the status of its refusal, or 0 if that is unknown, and whether it is uploaded again. */

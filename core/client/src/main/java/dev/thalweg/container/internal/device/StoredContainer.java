@@ -8,14 +8,17 @@ import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.UnsentWork;
+import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.Connection;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.LogIdentity;
 import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.container.internal.PartAdditions;
 import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.ReturnedState;
 import dev.thalweg.container.internal.UnsentEdits;
 import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -25,6 +28,7 @@ import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.replication.internal.StoreUser;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -161,11 +165,6 @@ public final class StoredContainer {
         handover.onWork(listener);
     }
 
-    /** Sets the observer of the edits that wait for the listener of {@link #onUnsentEdit} or {@link #onUnsentWork}. */
-    public void watchUnsendable(UnsendableWork observer) {
-        handover.watch(observer);
-    }
-
     /** Sets the observer of the writes, and gives it the result of the last one. */
     public void watchWrites(StoreObserver observer) {
         writer.observer = observer;
@@ -270,8 +269,7 @@ public final class StoredContainer {
     private void follow(boolean loaded) {
         ContainerRuntime container = container();
         batches.copy = copy;
-        batches.owner = hooks;
-        container.submissions.returns.keeper = new StoredReturns(batches, copy);
+        var _ = new Device();
         handover.returned.continueIn(container);
         container.parts.blobs.cache = blobs;
         if (loaded) {
@@ -291,6 +289,7 @@ public final class StoredContainer {
             container.connection.setReadOnly(copy.readOnly);
         }
         deferred.resume();
+        handover.list();
         container.replaceWith(replacement -> {
             if (container == container()) {
                 replaced(replacement);
@@ -325,7 +324,7 @@ public final class StoredContainer {
 
     private void continueIn(StoredBatches next, boolean loaded) {
         container().submissions.returns.end();
-        batches.owner = null;
+        var _ = new ReplayStore(batches, copy);
         batches.copy = new StoredCopy();
         batches = next;
         follow(loaded);
@@ -500,24 +499,31 @@ public final class StoredContainer {
         whenClosed.forEach(Runnable::run);
     }
 
-    private final class Hooks implements StoredBatches.Owner, DeviceStore.Open {
-        @Override
-        public void changed(boolean now) {
-            writer.changed(now);
+    /** The store of the current container. */
+    private final class Device extends ReplayStore {
+        Device() {
+            super(StoredContainer.this.batches, StoredContainer.this.copy);
         }
 
         @Override
-        public void conflict() {
-            resolveConflict();
+        public void processing(SequencedMessage message) {
+            super.processing(message);
+            copy.messages.add(message);
+            changed(false);
         }
 
+        /*
+         * Nothing is sent until the store has the change. After a crash, it would otherwise have later batches in a form that
+         * includes the withdrawn ones, and the service would have them in another.
+         */
         @Override
-        public void failed(Failure failure) {
-            opening.failures.add(failure);
-            if (!failure.retryable()) {
-                finalRefusals++;
-                finalRefusal = failure;
-            }
+        public void withdrawn(List<String> ids, boolean alone) {
+            super.withdrawn(ids, alone);
+            batches.unstoredWithdrawals++;
+            whenStored(DeviceStore.always(() -> {
+                batches.unstoredWithdrawals--;
+                container.connection.advanced();
+            }));
         }
 
         @Override
@@ -525,6 +531,37 @@ public final class StoredContainer {
             replacementListener = listener;
         }
 
+        @Override
+        public boolean watches() {
+            return true;
+        }
+
+        @Override
+        public ReturnedState capture(Map<Channel, EarlierView> before) {
+            return stateAt(container.sequenceNumber() - (before.isEmpty() ? 0 : 1));
+        }
+
+        @Override
+        void changed(boolean urgent) {
+            writer.changed(urgent);
+        }
+
+        @Override
+        void conflict() {
+            resolveConflict();
+        }
+
+        @Override
+        void refused(Failure failure) {
+            opening.failures.add(failure);
+            if (!failure.retryable()) {
+                finalRefusals++;
+                finalRefusal = failure;
+            }
+        }
+    }
+
+    private final class Hooks implements DeviceStore.Open {
         @Override
         public String key() {
             return writer.slot().stream;

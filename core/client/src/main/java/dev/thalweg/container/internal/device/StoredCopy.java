@@ -5,9 +5,9 @@ import dev.thalweg.container.internal.DocumentFormat;
 import dev.thalweg.container.internal.LogIdentity;
 import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.ReturnedState;
 import dev.thalweg.container.internal.Returns;
 import dev.thalweg.container.internal.StoredOperation;
-import dev.thalweg.container.internal.UnsentEdits;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.SequencedMessage;
@@ -54,11 +54,8 @@ public final class StoredCopy {
     public List<UnsentEdit> unsent = List.of();
     /** Earlier states that show unsent or withheld edits, oldest first, until the application has received them. */
     public List<StoredCopy> kept = List.of();
-    /**
-     * Earlier states whose {@link #unsent} edits were rejected or have arrived in a deleted place, oldest first, until the
-     * application has dismissed them. The list is replaced for each change.
-     */
-    public List<StoredCopy> returned = List.of();
+    /** The returned work, oldest first, until the application has dismissed it. The list is replaced for each change. */
+    public List<ReturnedState> returned = List.of();
     /** Counts the changes of these three lists. */
     public int unsentReplacements;
     /** Whether the application has ever had a listener for the returned work. */
@@ -73,20 +70,6 @@ public final class StoredCopy {
     List<String> scopes = List.of();
     /** The user claim of the latest token, or an empty object. */
     JsonObject user = JsonObject.EMPTY;
-
-    /** For a returned state in a tab: the batches that lead to it in the service's history, if they are known. Not stored. */
-    public @Nullable StoredCopy history;
-    /** Whether this returned state was copied for a rejection. Not stored. */
-    public boolean rejection;
-    /** For a returned state: the number of its edits that {@code LaterValues} has read. Not stored. */
-    public int indexed;
-
-    /** Returns a state that has nothing but some edits. */
-    public static StoredCopy of(List<UnsentEdit> edits) {
-        StoredCopy state = new StoredCopy();
-        state.unsent = edits;
-        return state;
-    }
 
     /** Returns the sequence number of the last message. */
     public int end() {
@@ -114,41 +97,22 @@ public final class StoredCopy {
     /** Returns the number of edits of each returned state. It grows while a state collects them, see {@link Returns}. */
     List<Integer> returnedEdits() {
         List<Integer> counts = new ArrayList<>();
-        for (StoredCopy state : returned) {
-            counts.add(state.unsent.size());
+        for (ReturnedState state : returned) {
+            counts.add(state.edits.size());
         }
         return counts;
     }
 
-    public void addReturned(StoredCopy state) {
+    public void addReturned(ReturnedState state) {
         returned = new ArrayList<>(returned);
         returned.add(state);
         unsentReplacements++;
     }
 
-    public void removeReturned(StoredCopy state) {
+    public void removeReturned(ReturnedState state) {
         returned = new ArrayList<>(returned);
         returned.remove(state);
         unsentReplacements++;
-    }
-
-    /** Adds an edit to a returned state. After a secret, that has only its edits, because its document would show it. */
-    public void add(UnsentEdit edit) {
-        if (edit.labels().has(UnsentEdits.SECRET)) {
-            for (int i = 0; i < unsent.size(); i++) {
-                UnsentEdit other = unsent.get(i);
-                // The place of a new node has its later values. Without places, those of its operation are read.
-                if (other.path().equals(edit.path()) && other.operation() instanceof JsonObject operation
-                        && operation.toJson().contains("\"builds\"")) {
-                    unsent.set(i, new UnsentEdit(other.path(), operation, other.reason(), List.of(), other.labels()));
-                }
-            }
-            messages = new ArrayList<>();
-            replaceBase(null, 0, null);
-            replaceBatches(new ArrayList<>());
-            history = null;
-        }
-        unsent.add(edit);
     }
 
     /** Adds messages that the container of this copy has not processed. */
@@ -225,8 +189,8 @@ public final class StoredCopy {
     }
 
     void addReturnedOf(StoredCopy other) {
-        for (StoredCopy state : other.returned) {
-            if (!state.unsent.isEmpty()) {
+        for (ReturnedState state : other.returned) {
+            if (!state.edits.isEmpty()) {
                 addReturned(state);
             }
         }
@@ -280,7 +244,6 @@ public final class StoredCopy {
         state.messages = Outbox.part(messages, 0, Math.min(messages.size(), sequenceNumber - start));
         state.batches = new ArrayList<>(batches);
         state.rejected.addAll(rejected);
-        state.history = history;
         return state;
     }
 

@@ -6,9 +6,9 @@ import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.container.internal.PartAdditions;
 import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.ReturnedState;
 import dev.thalweg.container.internal.ReturnedStates;
 import dev.thalweg.container.internal.StoredOperation;
-import dev.thalweg.container.internal.UnstoredReturns;
 import dev.thalweg.container.internal.summary.SummaryBase;
 import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.driver.DocumentService;
@@ -36,7 +36,7 @@ final class TabRestore {
     /* The copies with pending batches, and the time of the last message of each, or 0. */
     private final List<StoredCopy> pending = new ArrayList<>();
     private final List<Double> times = new ArrayList<>();
-    private final List<StoredCopy> returned = new ArrayList<>();
+    private final List<ReturnedState> returned = new ArrayList<>();
     /* A summary from before all batches, and the messages since. */
     private final StoredCopy history = new StoredCopy();
     private int oldest = Integer.MAX_VALUE;
@@ -71,9 +71,11 @@ final class TabRestore {
     }
 
     private void add(JsonObject record) {
+        List<ReturnedState> own = new ArrayList<>();
+        StoredCopy copy = read(record, own);
         List<StoredCopy> states = new ArrayList<>();
-        StoredCopy copy = read(record, states);
-        returned.addAll(states);
+        own.forEach(state -> states.add(state.document));
+        returned.addAll(own);
         if (!copy.batches.isEmpty() && record.get("time") instanceof JsonNumber time) {
             times.add(time.value());
             pending.add(copy);
@@ -92,16 +94,17 @@ final class TabRestore {
     }
 
     /** Returns the pending batches of a record, and adds its returned work to a list. */
-    static StoredCopy read(JsonObject record, List<StoredCopy> returned) {
+    static StoredCopy read(JsonObject record, List<ReturnedState> returned) {
         try {
             if (record.optionalInteger("lost", 0, 1, 0) == 1) {
-                StoredCopy loss = StoredCopy.of(new ArrayList<>());
-                loss.unsent.add(new UnsentEdit("/", JsonNull.NULL, TabWork.LOST, List.of(),
-                        JsonObject.of("key", JsonValue.of("reasonTabLost"))));
-                returned.add(loss);
+                returned.add(ReturnedState.of(List.of(new UnsentEdit("/", JsonNull.NULL, TabWork.LOST, List.of(),
+                        JsonObject.of("key", JsonValue.of("reasonTabLost"))))));
             }
             for (JsonValue value : record.array("returned").values()) {
-                returned.add(state(JsonCasts.object(value, "returned")));
+                JsonObject json = JsonCasts.object(value, "returned");
+                ReturnedState state = new ReturnedState(state(json));
+                state.edits = StoreFormat.edits(json.array("unsent"));
+                returned.add(state);
             }
             StoredCopy copy = state(record);
             copy.clientId = record.string("clientId");
@@ -114,7 +117,7 @@ final class TabRestore {
 
     /* Until `complete`, the start of the result is its end. */
     private static StoredCopy state(JsonObject json) throws ProtocolException {
-        StoredCopy state = StoredCopy.of(StoreFormat.edits(json.array("unsent")));
+        StoredCopy state = new StoredCopy();
         state.start = json.optionalInteger("end", 0, Integer.MAX_VALUE, 0);
         state.rejected.addAll(json.optionalArray("rejected").strings());
         for (JsonValue value : json.optionalArray("batches").values()) {
@@ -151,7 +154,7 @@ final class TabRestore {
     }
 
     private void finish() {
-        returned.forEach(this::complete);
+        returned.forEach(state -> complete(state.document));
         Replay replay = null;
         StoredCopy first = null;
         for (int i = 0; i < pending.size(); i++) {
@@ -194,14 +197,13 @@ final class TabRestore {
     }
 
     /** Returns the edits of batches as returned work, except for those that were rejected or that a container has received. */
-    static StoredCopy giveUp(List<StoredBatch> batches, List<String> rejected, @Nullable ContainerRuntime loaded) {
-        StoredCopy state = new StoredCopy();
-        state.unsent = new ArrayList<>();
+    static ReturnedState giveUp(List<StoredBatch> batches, List<String> rejected, @Nullable ContainerRuntime loaded) {
+        ReturnedState state = ReturnedState.of(List.of());
         for (StoredBatch batch : batches) {
             for (StoredOperation operation : batch.operations) {
                 if (!operation.automatic && !rejected.contains(batch.id)
                         && (loaded == null || !loaded.parts.recent.has(batch.id))) {
-                    state.unsent.add(operation.unsent(TabWork.NOT_RESTORED));
+                    state.add(operation.unsent(TabWork.NOT_RESTORED));
                 }
             }
         }
@@ -221,16 +223,18 @@ final class TabRestore {
             restored.copy.clientId = copy.clientId;
         }
         returned.addAll(copy.returned);
-        returned.add(StoredCopy.of(copy.unsent));
+        returned.add(ReturnedState.of(copy.unsent));
+        // It lasts until a TabWork follows the container.
+        var _ = new BatchStore(restored);
         offer(container);
         container.connect();
         PartAdditions.complete(container, true, outcome);
     }
 
     private void offer(ContainerRuntime container) {
-        ReturnedStates states = UnstoredReturns.of(container).returned;
-        for (StoredCopy state : returned) {
-            state.history = state.base == null ? null : state;
+        ReturnedStates states = container.store.returned();
+        for (ReturnedState state : returned) {
+            state.history = state.document.base == null ? null : state.document;
             if (container.submissions.returns.isOpen(state)) {
                 states.began(state);
             } else {

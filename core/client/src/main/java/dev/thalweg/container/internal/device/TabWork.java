@@ -5,9 +5,9 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.Connection;
 import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.ReturnedState;
 import dev.thalweg.container.internal.ReturnedStates;
 import dev.thalweg.container.internal.StoredOperation;
-import dev.thalweg.container.internal.UnstoredReturns;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The container gets the batch ids and the StoredCopy of a stored one, but that copy has neither a summary nor messages.
  * TabRestore reads those from the service.
  */
-public final class TabWork {
+public final class TabWork extends BatchStore {
     static final int VERSION = 1;
     static final String NOT_RESTORED = "The page was reloaded, and this edit could not be sent again";
     static final String LOST = "The tab was full, and the last edits are lost";
@@ -36,8 +36,6 @@ public final class TabWork {
     /** A program that always has an edit on its way would let the acknowledged batches grow without an end. */
     private static final int MAX_ACKNOWLEDGED = 1_000;
 
-    private final ContainerRuntime container;
-    private final StoredBatches batches;
     private final StoredCopy copy;
     private final ReturnedStates returned;
     private final Runnable changed;
@@ -52,18 +50,15 @@ public final class TabWork {
      * @param changed is run whenever the work may have changed, also in the middle of an edit
      */
     public TabWork(Container document, Runnable changed) {
-        ContainerRuntime container = ContainerRuntime.of(document);
-        this.container = container;
+        super(ContainerRuntime.of(document).store instanceof BatchStore restored ? restored.batches
+                : new StoredBatches(ContainerRuntime.of(document)));
         this.changed = changed;
-        batches = container.store instanceof StoredBatches restored ? restored : new StoredBatches(container);
         copy = batches.copy;
         if (container.connection.sends()) {
             copy.clientId = String.valueOf(container.clientId());
         }
-        batches.inTab = this::update;
-        UnstoredReturns keeper = UnstoredReturns.of(container);
-        keeper.history = this::history;
-        returned = keeper.returned;
+        returned = returned();
+        returned.history = this::history;
         returned.keeping = changed;
         Subscription _ = container.subscribe(this::on);
     }
@@ -82,12 +77,12 @@ public final class TabWork {
 
     /** Returns the returned and the pending edits of a record, for which no document is needed. */
     public static List<UnsentEdit> edits(JsonObject record) {
-        List<StoredCopy> states = new ArrayList<>();
+        List<ReturnedState> states = new ArrayList<>();
         StoredCopy pending = TabRestore.read(record, states);
         states.add(TabRestore.giveUp(pending.batches, pending.rejected, null));
         List<UnsentEdit> edits = new ArrayList<>();
-        for (StoredCopy state : states) {
-            edits.addAll(state.unsent);
+        for (ReturnedState state : states) {
+            edits.addAll(state.edits);
         }
         return edits;
     }
@@ -104,23 +99,24 @@ public final class TabWork {
                     .unreadable(Failure.permanent(Connection.GONE, "another page has sent the same edits")));
         } else if (event instanceof ContainerEvent.Closed closed) {
             outdated = closed.failure().code() == Connection.GONE;
-            update();
+            changed(true);
         } else if (event instanceof ContainerEvent.Saved && !container.dirty()) {
             copy.replaceBatches(new ArrayList<>());
-            update();
+            changed(true);
         } else if (event instanceof ContainerEvent.Dirty) {
-            update();
+            changed(true);
         }
     }
 
-    private void update() {
+    @Override
+    void changed(boolean urgent) {
         if (copy.batches.size() > container.pendingCount() + container.submissions.pending.batches.size()
                 + MAX_ACKNOWLEDGED) {
             copy.replaceBatches(new ArrayList<>());
             truncated = copy.batchReplacements;
         }
         if (!copy.unsent.isEmpty()) {
-            StoredCopy state = StoredCopy.of(copy.unsent);
+            ReturnedState state = ReturnedState.of(copy.unsent);
             copy.replaceUnsent(List.of());
             returned.offer(container, state);
         }
@@ -142,10 +138,10 @@ public final class TabWork {
         return container.dirty() && !outdated;
     }
 
-    /* A page that only listens for rejections could never dismiss their work. */
-    private List<StoredCopy> kept() {
-        List<StoredCopy> states = new ArrayList<>(returned.states());
-        states.removeIf(state -> state.rejection && !returned.hasListener());
+    /* A page that only listens for rejections or unsent edits could never dismiss their work. */
+    private List<ReturnedState> kept() {
+        List<ReturnedState> states = new ArrayList<>(returned.states());
+        states.removeIf(state -> state.rejection && !returned.hasListener() || state.unsent && !returned.watched);
         return states;
     }
 
@@ -154,12 +150,8 @@ public final class TabWork {
         return hasPending() || !kept().isEmpty();
     }
 
-    /**
-     * Returns the record of the work, as far as it has been flushed.
-     *
-     * @param shown further edits that the document lacks and the page shows. They come back as returned work
-     */
-    public String record(JsonObject owner, JsonArray shown) {
+    /** Returns the record of the work, as far as it has been flushed. */
+    public String record(JsonObject owner) {
         SequencedMessage last = container.history.last();
         JsonWriter writer = new JsonWriter();
         writer.beginObject().name("version").number(VERSION).name("user").value(owner);
@@ -168,13 +160,13 @@ public final class TabWork {
         StoredCopy pending = history(container.sequenceNumber());
         write(hasPending() ? pending : null, List.of(), writer);
         writer.name("returned").beginArray();
-        for (StoredCopy state : kept()) {
-            write(state.history, state.unsent, writer.beginObject()).endObject();
+        for (ReturnedState state : kept()) {
+            write(state.history, state.edits, writer.beginObject()).endObject();
         }
         if (pending == null && hasPending()) {
             write(null, container.submissions.returns.pendingEdits(NOT_RESTORED), writer.beginObject()).endObject();
         }
-        return writer.beginObject().name("unsent").value(shown).endObject().endArray().endObject().toString();
+        return writer.endArray().endObject().toString();
     }
 
     /** Returns what tells a document from another one that has had its id. */

@@ -14,40 +14,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Returns the work of a container without a store. It has no earlier messages, so it summarizes its present state. */
-public final class UnstoredReturns implements Returns.Keeper {
-    public final ReturnedStates returned;
-    /** Returns the {@link StoredCopy#history} of the state at a sequence number. */
-    public IntFunction<@Nullable StoredCopy> history = sequenceNumber -> null;
+/** Copies the state of a container without a store on the device. That has no earlier messages, so it is summarized. */
+final class PresentState {
+    private PresentState() {}
 
-    private final ContainerRuntime container;
-
-    private UnstoredReturns(ContainerRuntime container, ReturnedStates returned) {
-        this.container = container;
-        this.returned = returned;
-        container.submissions.returns.keeper = this;
-        returned.continueIn(container);
-    }
-
-    /** Returns the keeper of a container, which collects its returned work from the first call on. */
-    public static UnstoredReturns of(ContainerRuntime container) {
-        return container.submissions.returns.keeper instanceof UnstoredReturns keeper ? keeper
-                : new UnstoredReturns(container, new ReturnedStates(container, new StoredCopy()));
-    }
-
-    @Override
-    public boolean watches() {
-        return true;
-    }
-
-    @Override
-    public StoredCopy capture(Map<Channel, EarlierView> before) {
+    /** See {@link WorkStore#capture}. */
+    static StoredCopy of(ContainerRuntime container, Map<Channel, EarlierView> before) {
         StoredCopy state = new StoredCopy();
-        boolean present = before.isEmpty() || new ArrayList<>(before.values()).contains(null);
-        state.history = history.apply(container.sequenceNumber() - (present ? 0 : 1));
         SummaryBase loaded = container.history.base();
         // An outdated container keeps its state, and is the document itself.
         if (loaded == null || container.connection.outdated || !StoredSummaries.summarize(container, state, loaded)) {
@@ -66,7 +41,7 @@ public final class UnstoredReturns implements Returns.Keeper {
                 }
             }
         }
-        overtaken.forEach(channel -> show(channel, before.get(channel), state));
+        overtaken.forEach(channel -> show(channel, before.get(channel), container.sequenceNumber(), state));
         for (PendingBatch batch : container.submissions.pending.batches) {
             List<StoredOperation> operations = new ArrayList<>();
             for (PendingOp operation : batch.remaining()) {
@@ -81,9 +56,9 @@ public final class UnstoredReturns implements Returns.Keeper {
     }
 
     /* Replaces the sequenced state of a channel by an earlier view, or else by the present one. */
-    private void show(Channel channel, @Nullable EarlierView earlier, StoredCopy state) {
+    private static void show(Channel channel, @Nullable EarlierView earlier, int sequenceNumber, StoredCopy state) {
         EarlierView view = earlier != null || channel.quarantine() != null ? earlier
-                : ChannelDriver.earlierView(channel.object(), container.sequenceNumber() + 1);
+                : ChannelDriver.earlierView(channel.object(), sequenceNumber + 1);
         StoredSummary base = state.base;
         if (view != null && base != null) {
             view.close();
@@ -102,21 +77,5 @@ public final class UnstoredReturns implements Returns.Keeper {
             entries.put(path.get(0), with(folder, Outbox.part(path, 1, path.size()), content));
         }
         return new SummaryNode.Tree(entries);
-    }
-
-    @Override
-    public void began(StoredCopy state) {
-        returned.began(state);
-    }
-
-    @Override
-    public void ended(StoredCopy state) {
-        returned.ended(container, state);
-    }
-
-    @Override
-    public void continueIn(ContainerRuntime next) {
-        var _ = new UnstoredReturns(next, returned);
-        returned.forgetUsers();
     }
 }
