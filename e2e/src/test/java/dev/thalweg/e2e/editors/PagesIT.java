@@ -366,7 +366,7 @@ class PagesIT {
 
         page.reload();
 
-        assertThat(status).containsText("Earlier changes on this device could not be saved.m1z");
+        assertThat(status).containsText("The document had to be loaded again, and recent changes may be missing.m1z");
         button("Dismiss").click();
         assertThat(status).hasText("Saved");
         assertEquals("cleared",

@@ -23,25 +23,16 @@ public final class PageLocks {
 
     /** Finds out whether the page of a record has ended. If so, no other page learns that before the listener has returned. */
     public static void whenLeft(String key, Consumer<Boolean> listener) {
-        if (exist()) {
-            whenLeft(key, PATIENCE_MILLIS, listener);
-        } else {
+        if (!exist()) {
             listener.accept(true);
+            return;
         }
-    }
-
-    private static void whenLeft(String key, int patience, Consumer<Boolean> listener) {
-        lock(key, patience, release -> {
+        lock(key, PATIENCE_MILLIS, release -> {
             if (!Js.missing(release)) {
-                // That takes effect after this task.
+                // That takes effect after the listener.
                 unlock(release);
-                listener.accept(true);
-            } else if (patience > 0) {
-                // In a busy page, the timeout can overtake the lock.
-                whenLeft(key, 0, listener);
-            } else {
-                listener.accept(false);
             }
+            listener.accept(!Js.missing(release));
         });
     }
 
@@ -57,23 +48,25 @@ public final class PageLocks {
 
     /*
      * If the browser refuses to use locks, every claim succeeds. WebKit takes the locks of a page in the back/forward cache
-     * away, and rejects their requests when the page is shown again.
+     * away, and rejects their requests when the page is shown again. In a busy page, the timer would overtake a
+     * lock that was granted long ago. The answer to a query comes after that.
      */
     @JSBody(params = {"name", "patience", "locked"}, script = """
             var answer = function(release) { queueMicrotask(function() { locked(release); }); };
-            var unlocked = function(error) { answer(error && error.name === 'TimeoutError' ? null : function() {}); };
-            var held;
+            var held, waiting = new AbortController(), giveUp = function() { waiting.abort(); };
+            var timer = patience && setTimeout(function() { navigator.locks.query().then(giveUp, giveUp); }, patience);
             var request = function(options) {
               var granted;
               navigator.locks.request(name, options, function(lock) {
                 granted = lock;
+                clearTimeout(timer);
                 if (!lock) { answer(null); } else if (!held) { held = new Promise(answer); }
                 return held;
-              }).catch(function(error) {
-                if (granted) { request({}); } else if (!held) { unlocked(error); }
+              }).catch(function() {
+                if (granted) { request({}); } else if (!held) { answer(waiting.signal.aborted ? null : function() {}); }
               });
             };
-            request(patience ? { signal: AbortSignal.timeout(patience) } : { ifAvailable: true });""")
+            request(patience ? { signal: waiting.signal } : { ifAvailable: true });""")
     static native void lock(String name, int patience, Locked locked);
 
     @JSBody(params = "release", script = "release();")
