@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.container.Device.Program;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.EditIds;
-import dev.thalweg.container.internal.UnsentEdits;
+import dev.thalweg.container.internal.work.UnsentEdits;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.SharedTree;

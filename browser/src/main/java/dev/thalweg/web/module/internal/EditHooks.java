@@ -2,7 +2,7 @@ package dev.thalweg.web.module.internal;
 
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.EditIds;
-import dev.thalweg.container.internal.UnsentEdits;
+import dev.thalweg.container.internal.work.UnsentEdits;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.web.module.internal.js.Js;

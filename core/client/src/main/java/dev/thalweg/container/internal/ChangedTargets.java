@@ -1,5 +1,6 @@
 package dev.thalweg.container.internal;
 
+import dev.thalweg.container.internal.work.ReturnReasons;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Effects;

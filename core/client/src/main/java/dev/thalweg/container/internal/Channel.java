@@ -2,6 +2,10 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.AttachState;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.internal.work.DeletedWork;
+import dev.thalweg.container.internal.work.EditDescriptions;
+import dev.thalweg.container.internal.work.ReturnReasons;
+import dev.thalweg.container.internal.work.UnsentEdits;
 import dev.thalweg.dds.ChannelAttributes;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Listener;
@@ -55,7 +59,7 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
     /** Whether an undo or a redo may be among its pending edits. */
     boolean undoing;
     /** The latest sequence number at which a search has found no handle in its sequenced state, or 0. */
-    int withoutHandlesAt;
+    public int withoutHandlesAt;
 
     private final ContainerRuntime container;
     private String dataStoreId;
@@ -170,7 +174,7 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
         return object;
     }
 
-    int pendingCount() {
+    public int pendingCount() {
         return pending;
     }
 
@@ -252,8 +256,7 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
     }
 
     /** See {@link Submissions#descriptions}. */
-    @Nullable
-    EditDescriptions descriptions() {
+    public @Nullable EditDescriptions descriptions() {
         return container.submissions.descriptions;
     }
 

@@ -2,6 +2,7 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.DeferredEdit;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.work.UnsentEdits;
 import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
 import java.util.List;

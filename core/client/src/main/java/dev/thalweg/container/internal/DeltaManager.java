@@ -124,7 +124,7 @@ public final class DeltaManager {
     }
 
     /** Returns whether it is still unknown if the service of the current connection has the same history. */
-    boolean checking() {
+    public boolean checking() {
         return checking;
     }
 

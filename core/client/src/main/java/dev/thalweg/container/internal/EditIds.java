@@ -14,7 +14,7 @@ public final class EditIds {
     }
 
     /** Returns whether an edit is known to have been made after another one. */
-    boolean isLater(String id, String other) {
+    public boolean isLater(String id, String other) {
         String start = id.substring(0, id.indexOf('-') + 1);
         if (!start.equals(other.substring(0, other.indexOf('-') + 1))) {
             return start.equals(origin);

@@ -1,5 +1,6 @@
 package dev.thalweg.container.internal;
 
+import dev.thalweg.container.internal.work.EditDescriptions;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;
@@ -18,14 +19,12 @@ public final class EditMarks {
 
     JsonObject value;
     /** See {@link EditIds}. Neither this nor the following is sent. */
-    String id = "";
-    boolean secret;
+    public String id = "";
+    public boolean secret;
     /** If the edit is late: those whose work it has met, by the {@linkplain EditPlace#subject subjects} of its places. */
-    @Nullable
-    Map<@Nullable Object, Set<JsonValue>> met;
+    public @Nullable Map<@Nullable Object, Set<JsonValue>> met;
     /** See {@link EditDescriptions#note}. */
-    @Nullable
-    List<EditPlace> places;
+    public @Nullable List<EditPlace> places;
 
     EditMarks(JsonObject value) {
         this.value = value;
@@ -57,7 +56,7 @@ public final class EditMarks {
         return marks.size() == 0 ? without(json, "marks") : json.with("marks", marks);
     }
 
-    static JsonObject without(JsonObject object, String name) {
+    public static JsonObject without(JsonObject object, String name) {
         JsonObject.Builder rest = JsonObject.builder();
         for (int i = 0; i < object.size(); i++) {
             if (!object.name(i).equals(name)) {
@@ -74,8 +73,7 @@ public final class EditMarks {
     }
 
     /** Returns the code with which the edit is to be returned, or null. */
-    @Nullable
-    String late() {
+    public @Nullable String late() {
         return value.get(Marks.LATE) instanceof JsonString code ? code.value() : null;
     }
 }

@@ -2,6 +2,8 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StashedEdits;
+import dev.thalweg.container.internal.work.ReturnReasons;
+import dev.thalweg.container.internal.work.UnsentEdits;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChannelOperation;

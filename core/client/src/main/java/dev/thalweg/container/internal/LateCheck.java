@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** Decides whether one operation destroys what its author has not seen. Clients and the service use the same rules. */
 public class LateCheck implements Effects {
     /** The codes of the rejections. */
-    static final String REMOVAL = "late-removal";
-    static final String MOVE = "late-move";
-    static final String WRITE = "late-write";
-    static final String COMMENT = "late-comment";
+    public static final String REMOVAL = "late-removal";
+    public static final String MOVE = "late-move";
+    public static final String WRITE = "late-write";
+    public static final String COMMENT = "late-comment";
 
     /** @param place the one that has had its handle */
     private record Endangered(Channel channel, Object place, @Nullable Object subject) {}

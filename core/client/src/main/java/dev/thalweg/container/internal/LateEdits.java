@@ -2,6 +2,7 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Quorum;
+import dev.thalweg.container.internal.work.ReturnReasons;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Effects;
@@ -84,7 +85,7 @@ public final class LateEdits {
     }
 
     /** Runs edits that repeat returned work. With {@code removal} and a connection, their removals are not checked again. */
-    void repeating(boolean removal, Runnable edits) {
+    public void repeating(boolean removal, Runnable edits) {
         releasing = removal && container.connectionState() == ConnectionState.CONNECTED;
         try {
             edits.run();
@@ -262,7 +263,7 @@ public final class LateEdits {
     }
 
     /** Returns the edit that an operation is or repeats, or null. */
-    static PendingOp.@Nullable Edit edit(PendingOp operation) {
+    public static PendingOp.@Nullable Edit edit(PendingOp operation) {
         return operation instanceof PendingOp.Repeated repeated ? edit(repeated.edit())
                 : operation instanceof PendingOp.Edit edit ? edit : null;
     }

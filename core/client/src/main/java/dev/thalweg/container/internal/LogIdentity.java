@@ -88,7 +88,7 @@ public final class LogIdentity {
     }
 
     /** Runs a task unless the document was deleted. Otherwise, or if that cannot be found out, the outcome fails. */
-    void ifSameDocument(DocumentService service, Outcome<?> outcome, Runnable task) {
+    public void ifSameDocument(DocumentService service, Outcome<?> outcome, Runnable task) {
         service.latestSummary(Outcome.<@Nullable StoredSummary>then(outcome, latest -> {
             try {
                 if (latest != null && metadata.sameDocument(metadataOf(latest))) {

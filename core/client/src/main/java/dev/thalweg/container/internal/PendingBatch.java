@@ -158,7 +158,7 @@ public final class PendingBatch {
      *
      * @param fresh a random id, for a batch that was never sent
      */
-    String resubmissionId(String fresh) {
+    public String resubmissionId(String fresh) {
         if (batchId != null) {
             return batchId;
         }

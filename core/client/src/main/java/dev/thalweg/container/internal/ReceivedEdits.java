@@ -1,5 +1,6 @@
 package dev.thalweg.container.internal;
 
+import dev.thalweg.container.internal.work.EditDescriptions;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonObject;

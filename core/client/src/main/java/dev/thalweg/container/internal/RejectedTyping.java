@@ -44,7 +44,7 @@ public final class RejectedTyping {
     /* In a tree, the field that they have written, or null before the first key. */
     private @Nullable Object field;
 
-    static boolean editsText(PendingOp operation) {
+    public static boolean editsText(PendingOp operation) {
         return operation instanceof PendingOp.Edit edit && edit.owner().attributes().type().endsWith(TEXT);
     }
 

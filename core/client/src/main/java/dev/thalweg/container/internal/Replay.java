@@ -7,6 +7,7 @@ import dev.thalweg.container.internal.device.StoredBatch;
 import dev.thalweg.container.internal.device.StoredBatches;
 import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.work.ReturnedState;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonValue;

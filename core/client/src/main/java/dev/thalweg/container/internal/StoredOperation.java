@@ -2,6 +2,8 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoredBatch;
+import dev.thalweg.container.internal.work.ReturnReasons;
+import dev.thalweg.container.internal.work.UnsentEdits;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonCasts;
@@ -178,7 +180,7 @@ public final class StoredOperation {
         return unsent(ReturnReasons.unsendable(reason));
     }
 
-    UnsentEdit unsent(Rejection reason) {
+    public UnsentEdit unsent(Rejection reason) {
         JsonValue edit = bytes == null ? edit(envelope()) : JsonObject.of("bytes", JsonValue.of(bytes));
         return UnsentEdits.of(path(), edit == null ? JsonNull.NULL : edit, reason, List.of(), id, secret);
     }

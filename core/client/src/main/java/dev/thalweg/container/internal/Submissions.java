@@ -5,6 +5,8 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoredBatch;
+import dev.thalweg.container.internal.work.EditDescriptions;
+import dev.thalweg.container.internal.work.Returns;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.OperationContext;
@@ -42,8 +44,7 @@ public final class Submissions implements BatchOrder {
     public final LateEdits late;
     public final TypingBurst burst;
     /** Null until {@link #describeEdits}. */
-    @Nullable
-    EditDescriptions descriptions;
+    public @Nullable EditDescriptions descriptions;
     /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
     private final List<PendingOp> taken = new ArrayList<>();
     /** The edits that could not be made again when they were resubmitted, unless a store has taken them over. */
@@ -450,7 +451,7 @@ public final class Submissions implements BatchOrder {
     }
 
     /** Removes the pending batches, none of which may be on its way, and returns them for the present state. */
-    List<PendingBatch> rebase() {
+    public List<PendingBatch> rebase() {
         List<PendingBatch> batches = new ArrayList<>();
         for (PendingBatch old : takeSeparately()) {
             // The batch is sent even if it is empty now. It keeps its id: if the previous connection is still sequencing

@@ -16,8 +16,8 @@
  * <dd>{@code Submissions}, {@code Outbox}, {@code PendingState}, {@code OpCompressor}, {@code ResubmissionWork}
  * <dt>Receiving
  * <dd>{@code DeltaManager}, {@code Inbound}, {@code MessageDecoder}, {@code RecentBatches}
- * <dt>Rejections and returned work
- * <dd>{@code Nacks}, {@code Withdrawing}, {@code Deferrals}, {@code SendWindow}, {@code Returns}, {@code DeletedWork}
+ * <dt>Rejections and late edits
+ * <dd>{@code Nacks}, {@code Withdrawing}, {@code Deferrals}, {@code SendWindow}, {@code LateEdits}
  * <dt>A log that was deleted, restored or erased
  * <dd>{@code Replacing}, {@code LogIdentity}, {@code Reloading}
  * </dl>

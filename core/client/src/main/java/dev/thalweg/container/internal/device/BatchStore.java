@@ -2,7 +2,7 @@ package dev.thalweg.container.internal.device;
 
 import dev.thalweg.container.internal.MessageDecoder;
 import dev.thalweg.container.internal.PendingBatch;
-import dev.thalweg.container.internal.WorkStore;
+import dev.thalweg.container.internal.work.WorkStore;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.SequencedMessage;

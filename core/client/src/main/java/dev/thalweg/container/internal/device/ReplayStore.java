@@ -2,7 +2,7 @@ package dev.thalweg.container.internal.device;
 
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.internal.Channel;
-import dev.thalweg.container.internal.ReturnedState;
+import dev.thalweg.container.internal.work.ReturnedState;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.EarlierView;

@@ -10,7 +10,7 @@ import dev.thalweg.container.internal.PendingOp;
 import dev.thalweg.container.internal.RecentBatches;
 import dev.thalweg.container.internal.StoredOperation;
 import dev.thalweg.container.internal.Submissions;
-import dev.thalweg.container.internal.UnsentEdits;
+import dev.thalweg.container.internal.work.UnsentEdits;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;

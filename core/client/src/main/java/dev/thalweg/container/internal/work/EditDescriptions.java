@@ -1,6 +1,11 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.Quorum;
+import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.EditMarks;
+import dev.thalweg.container.internal.PendingOp;
+import dev.thalweg.container.internal.StoredOperation;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.internal.EncodedPlaces;
@@ -18,18 +23,17 @@ import org.jspecify.annotations.Nullable;
  * A container gets this object with its first reader of unsent edits. The class is not final, so that TeaVM can omit it from
  * programs without one.
  */
-class EditDescriptions {
+public class EditDescriptions {
     private final ContainerRuntime container;
     /* The user of the latest operation that has arrived while edits were pending, or null. */
     private @Nullable JsonValue sender;
 
-    EditDescriptions(ContainerRuntime container) {
+    public EditDescriptions(ContainerRuntime container) {
         this.container = container;
     }
 
     /** Called for an operation of another client, which may have left later. Returns its user, if that is known. */
-    @Nullable
-    JsonValue received(String clientId) {
+    public @Nullable JsonValue received(String clientId) {
         Quorum.Member member = container.quorum.member(clientId);
         sender = null;
         if (member != null && !member.client().userId().isEmpty()) {
@@ -42,7 +46,7 @@ class EditDescriptions {
     }
 
     /** Keeps the places that a pending edit of a tree has now. Unless {@code again}, earlier ones stay. */
-    void note(PendingOp operation, boolean again) {
+    public void note(PendingOp operation, boolean again) {
         if (operation instanceof PendingOp.Edit edit && (again || edit.marks().places == null)
                 && placing(edit.owner()) != null) {
             edit.marks().places = inPresentView(edit);

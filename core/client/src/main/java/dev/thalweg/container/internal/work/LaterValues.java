@@ -1,6 +1,9 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.EditIds;
+import dev.thalweg.container.internal.PendingOp;
+import dev.thalweg.container.internal.StoredOperation;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;

@@ -1,7 +1,8 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.ReturnedItem;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonString;

@@ -1,5 +1,11 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
+import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.DataStore;
+import dev.thalweg.container.internal.EncodedHandles;
+import dev.thalweg.container.internal.PendingBatch;
+import dev.thalweg.container.internal.PendingOp;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
@@ -50,12 +56,12 @@ public final class DeletedWork {
     }
 
     /** Called when a channel gets its first pending edit. */
-    void edited(Channel channel) {
+    public void edited(Channel channel) {
         edited.add(channel);
     }
 
     /** Called when an edit has been acknowledged. Only a pending move may still keep its place in the document. */
-    void acknowledged(PendingOp.Edit edit, int reference) {
+    public void acknowledged(PendingOp.Edit edit, int reference) {
         if (container.submissions.count() == 0) {
             overtaken.clear();
         } else if (container.inbound.remoteEditAt > reference && !edit.automatic()
@@ -72,7 +78,7 @@ public final class DeletedWork {
     }
 
     /** Called before an operation of another client is applied to a channel. */
-    void receiving(Channel channel) {
+    public void receiving(Channel channel) {
         if (container.store.watches() && !views.containsKey(channel)
                 && (channel.pendingCount() > 0 || editsBehindHandles())) {
             EarlierView view = ChannelDriver.earlierView(channel.object(), container.sequenceNumber());
@@ -83,7 +89,7 @@ public final class DeletedWork {
     }
 
     /** Called after that. */
-    void received(Channel channel) {
+    public void received(Channel channel) {
         if (!views.containsKey(channel)) {
             return;
         }
@@ -97,13 +103,13 @@ public final class DeletedWork {
     }
 
     /** Sets the late moves, which are returned as a rejection instead. */
-    void withdrawing(List<ChannelOperation> operations) {
+    public void withdrawing(List<ChannelOperation> operations) {
         withdrawn.clear();
         withdrawn.addAll(operations);
     }
 
     /** Returns the channels to which the handles in a value lead, directly or through others. */
-    List<Channel> behindHandles(JsonValue value) {
+    public List<Channel> behindHandles(JsonValue value) {
         return withTargets(targets(value));
     }
 
@@ -113,7 +119,7 @@ public final class DeletedWork {
     }
 
     /** Returns those edits of this container whose place it shows, but its replacement does not. */
-    List<PendingOp.Edit> missingIn(ContainerRuntime replacement, List<PendingOp.Edit> edits) {
+    public List<PendingOp.Edit> missingIn(ContainerRuntime replacement, List<PendingOp.Edit> edits) {
         DeletedWork later = replacement.submissions.returns.deletions;
         renew();
         later.renew();
@@ -139,7 +145,7 @@ public final class DeletedWork {
     }
 
     /** Returns the ids of the pending batches with an edit that has no place. */
-    Set<@Nullable String> unplacedBatches() {
+    public Set<@Nullable String> unplacedBatches() {
         renew();
         Set<@Nullable String> ids = new HashSet<>();
         for (PendingBatch batch : container.submissions.pending.batches) {
@@ -153,7 +159,7 @@ public final class DeletedWork {
     }
 
     /** Returns whether a batch edits a data structure to which no handle leads, as of the last {@link #renew}. */
-    boolean editsDetached(PendingBatch batch) {
+    public boolean editsDetached(PendingBatch batch) {
         for (PendingOp operation : batch.operations) {
             if (operation instanceof PendingOp.Edit edit && !container.initial.all().containsValue(edit.owner())
                     && isDetached(edit.owner())) {
@@ -170,7 +176,7 @@ public final class DeletedWork {
     }
 
     /** Returns whether a change of the pending edits can take the place of edits behind handles. */
-    boolean dependsOnHandles() {
+    public boolean dependsOnHandles() {
         return !overtaken.isEmpty() || editsBehindHandles();
     }
 

@@ -1,6 +1,13 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.PendingBatch;
+import dev.thalweg.container.internal.PendingOp;
+import dev.thalweg.container.internal.PendingState;
+import dev.thalweg.container.internal.RejectedTyping;
+import dev.thalweg.container.internal.Replay;
 import dev.thalweg.container.internal.device.StoredBlobs;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonNull;
@@ -30,11 +37,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Returns {
     /** The edits of a withdrawn batch. There is at least one. */
-    static final class Withdrawn {
+    public static final class Withdrawn {
         final @Nullable String id;
         final List<UnsentEdit> edits;
 
-        Withdrawn(@Nullable String id, List<UnsentEdit> edits) {
+        public Withdrawn(@Nullable String id, List<UnsentEdit> edits) {
             this.id = id;
             this.edits = edits;
         }
@@ -103,7 +110,7 @@ public final class Returns {
     private @Nullable Run run;
     private @Nullable Run prepared;
 
-    Returns(ContainerRuntime container) {
+    public Returns(ContainerRuntime container) {
         this.container = container;
         deletions = new DeletedWork(container, this);
     }
@@ -119,7 +126,7 @@ public final class Returns {
     }
 
     /** Called before rejected batches are withdrawn. */
-    void rejecting() {
+    public void rejecting() {
         if (run != null && !run.rejections) {
             deletions.renew();
             for (int i = 0; i < run.missing.size(); i++) {
@@ -150,7 +157,7 @@ public final class Returns {
      *
      * @param number that of the newest batch that the state must show
      */
-    void rejected(List<Withdrawn> batches, int number) {
+    public void rejected(List<Withdrawn> batches, int number) {
         Run deleted = run;
         if (deleted != null && !deleted.beforeWithdrawal.isEmpty()) {
             // A withdrawn move brings a node back with its edits, but without those that are withdrawn now or next.
@@ -196,7 +203,7 @@ public final class Returns {
      * @param edits  those that the next one has sent without an effect
      * @param unsent those that it could not send
      */
-    void replaced(ContainerRuntime replacement, List<UnsentEdit> edits, List<UnsentEdit> unsent) {
+    public void replaced(ContainerRuntime replacement, List<UnsentEdit> edits, List<UnsentEdit> unsent) {
         end();
         if (!edits.isEmpty()) {
             rejecting();
@@ -214,14 +221,14 @@ public final class Returns {
     }
 
     /** Lists edits that cannot be sent. A store on the device takes them over instead. */
-    void unsent(List<UnsentEdit> edits) {
+    public void unsent(List<UnsentEdit> edits) {
         if (list != null && !container.store.isOnDevice()) {
             list.addUnsent(container, edits);
         }
     }
 
     /** Returns all pending edits to the application, because the container is about to close and nothing replaces it. */
-    void returnPending(Rejection reason) {
+    public void returnPending(Rejection reason) {
         end();
         returnWhole(ReturnedState.of(pendingEdits(reason)));
     }
@@ -238,7 +245,7 @@ public final class Returns {
         return pendingEdits(ReturnReasons.unsendable(reason));
     }
 
-    List<UnsentEdit> pendingEdits(Rejection reason) {
+    public List<UnsentEdit> pendingEdits(Rejection reason) {
         List<UnsentEdit> edits = new ArrayList<>();
         container.submissions.forEach(edit -> {
             if (!edit.automatic()) {
@@ -287,7 +294,7 @@ public final class Returns {
     }
 
     /** Runs a task that changes or adds pending edits, and returns those that lose their place. */
-    void rearrange(@Nullable Channel channel, Runnable task) {
+    public void rearrange(@Nullable Channel channel, Runnable task) {
         if (!container.store.collects()) {
             task.run();
             return;
@@ -310,14 +317,14 @@ public final class Returns {
      *
      * @param saved acknowledged edits that have just lost their place
      */
-    void returnUnplaced(List<PendingOp.Edit> saved, List<PendingOp> edits, ReturnedState state) {
+    public void returnUnplaced(List<PendingOp.Edit> saved, List<PendingOp> edits, ReturnedState state) {
         saved.forEach(edit -> state.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
         deletions.select(edits, false).forEach(edit -> state.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
         returnWhole(state);
     }
 
     /** Reports that an edit in a channel may not have had its intended effect. */
-    void warn(Channel channel, String reason) {
+    public void warn(Channel channel, String reason) {
         if (container.store.watches()) {
             deleted(UnsentEdits.of(channel.path(), JsonNull.NULL, ReturnReasons.of(reason, "reasonConflict", null)),
                     () -> true, present(channel));
@@ -336,7 +343,7 @@ public final class Returns {
     }
 
     /** Called when an operation of this client has been sequenced, before its channel learns that. */
-    void acknowledging(PendingOp operation) {
+    public void acknowledging(PendingOp operation) {
         if (list != null && operation instanceof PendingOp.Edit edit) {
             list.saving(edit);
         }
@@ -346,7 +353,7 @@ public final class Returns {
     }
 
     /** Called before an operation of a restore, which can bring back a place without what has arrived in it. */
-    void restoring() {
+    public void restoring() {
         if (run != null && run.acknowledged) {
             run.acknowledged = false;
             keepMissing(run);
@@ -364,7 +371,7 @@ public final class Returns {
     }
 
     /** Ends the run if all its batches are decided, or cannot be sent. */
-    void endIfDecided() {
+    public void endIfDecided() {
         if (run != null) {
             container.inbound.afterMessage(() -> {
                 PendingState pending = container.submissions.pending;
@@ -384,7 +391,7 @@ public final class Returns {
     }
 
     /** Runs a task when the application has received the work that has returned so far. */
-    void whenListed(Runnable task) {
+    public void whenListed(Runnable task) {
         if (list == null || list.states().isEmpty()) {
             task.run();
         } else {

@@ -1,5 +1,13 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
+import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.DocumentFormat;
+import dev.thalweg.container.internal.Outbox;
+import dev.thalweg.container.internal.PendingBatch;
+import dev.thalweg.container.internal.PendingOp;
+import dev.thalweg.container.internal.RecentBatches;
+import dev.thalweg.container.internal.StoredOperation;
 import dev.thalweg.container.internal.device.StoredBatch;
 import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.container.internal.device.StoredSummaries;

@@ -1,4 +1,4 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.device.StoredCopy;

@@ -1,6 +1,7 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.LateCheck;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.internal.Reason;
@@ -12,11 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The reasons for which the client itself gives an edit back. Stores of 0.1.0 have only their sentences. */
 public final class ReturnReasons {
-    static final Rejection PLACE_DELETED = of(Reasons.placeDeleted(), "reasonPlaceDeleted", "place-deleted");
-    static final Rejection DEPENDENT = of("it needs an edit that was rejected", "reasonDependent", null);
+    public static final Rejection PLACE_DELETED = of(Reasons.placeDeleted(), "reasonPlaceDeleted", "place-deleted");
+    public static final Rejection DEPENDENT = of("it needs an edit that was rejected", "reasonDependent", null);
     /** For an edit that is still pending. */
-    static final Rejection PENDING = new Rejection("not acknowledged", null, "pending");
-    static final Rejection OUTDATED = outdated("The document had to be loaded again before this edit was saved");
+    public static final Rejection PENDING = new Rejection("not acknowledged", null, "pending");
+    public static final Rejection OUTDATED = outdated("The document had to be loaded again before this edit was saved");
 
     private ReturnReasons() {}
 
@@ -37,11 +38,11 @@ public final class ReturnReasons {
     }
 
     /** Does the same for one that a container has left out which replaces another. */
-    static Rejection outdated(String sentence) {
+    public static Rejection outdated(String sentence) {
         return of(sentence, "reasonOutdated", null);
     }
 
-    static Rejection of(String sentence, String key, @Nullable String code) {
+    public static Rejection of(String sentence, String key, @Nullable String code) {
         return new Rejection(Reason.of(sentence, key), null, code);
     }
 

@@ -1,6 +1,11 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.EditMarks;
+import dev.thalweg.container.internal.LateEdits;
+import dev.thalweg.container.internal.PendingOp;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.SharedObject;
@@ -19,7 +24,7 @@ import java.util.List;
 /** Describes operations that are not added to the document. {@code storage.md} has the members of their JSON. */
 public final class UnsentEdits {
     /** The index of an edit in its withdrawn transaction. Others have lost their place, or could not be sent. */
-    static final String STEP = "step";
+    public static final String STEP = "step";
     public static final String SECRET = "secret";
     /** Its author has saved later values for all its places. */
     static final String SETTLED = "settled";
@@ -30,7 +35,7 @@ public final class UnsentEdits {
 
     /** When an edit is described: in the present view, in a withdrawal that has changed it, or as its place is deleted. */
     static final int PRESENT = 0;
-    static final int WITHDRAWAL = 1;
+    public static final int WITHDRAWAL = 1;
     static final int DELETION = 2;
 
     private UnsentEdits() {}
@@ -45,7 +50,7 @@ public final class UnsentEdits {
         return of(operation, reason, PRESENT);
     }
 
-    static UnsentEdit of(PendingOp operation, Rejection reason, int moment) {
+    public static UnsentEdit of(PendingOp operation, Rejection reason, int moment) {
         if (operation instanceof PendingOp.Stored stored) {
             return stored.operation().unsent(reason);
         }
@@ -64,7 +69,7 @@ public final class UnsentEdits {
         return of(path, operation, reason, List.of(), "", false);
     }
 
-    static UnsentEdit of(String path, JsonValue operation, Rejection reason, List<EditPlace> places, String id,
+    public static UnsentEdit of(String path, JsonValue operation, Rejection reason, List<EditPlace> places, String id,
             boolean secret) {
         JsonObject labels = id.isEmpty() ? reason.labels() : reason.labels().with("id", JsonValue.of(id));
         return !secret ? new UnsentEdit(path, operation, reason.reason(), places, labels)
@@ -112,7 +117,7 @@ public final class UnsentEdits {
         return true;
     }
 
-    static UnsentEdit with(UnsentEdit edit, List<EditPlace> places, JsonObject labels) {
+    public static UnsentEdit with(UnsentEdit edit, List<EditPlace> places, JsonObject labels) {
         return new UnsentEdit(edit.path(), edit.operation(), edit.reason(), places, labels);
     }
 

@@ -1,8 +1,12 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.PendingOp;
+import dev.thalweg.container.internal.Replay;
 import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.EarlierView;
@@ -89,12 +93,12 @@ public class ReturnedStates {
     }
 
     /** Sets the only listener. It also receives what a store has given to the previous one. */
-    void listen(Listener<? super ReturnedWork<Container>> next) {
+    public void listen(Listener<? super ReturnedWork<Container>> next) {
         listener = next;
         listening(container.store.isOnDevice());
     }
 
-    Subscription watch(Listener<? super List<ReturnedWork<Container>>> watcher) {
+    public Subscription watch(Listener<? super List<ReturnedWork<Container>>> watcher) {
         watched = true;
         listening(false);
         tell(watcher, listed);
@@ -117,8 +121,7 @@ public class ReturnedStates {
     }
 
     /** Returns why an edit is missing of which only a listener could tell, once. */
-    @Nullable
-    Failure takeUnreceived() {
+    public @Nullable Failure takeUnreceived() {
         Failure failure = unreceived;
         unreceived = null;
         return failure;

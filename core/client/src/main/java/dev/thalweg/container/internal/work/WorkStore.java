@@ -1,6 +1,11 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.Replacement;
+import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.Connection;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.MessageDecoder;
+import dev.thalweg.container.internal.PendingBatch;
 import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;

@@ -1,9 +1,13 @@
-package dev.thalweg.container.internal;
+package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ReturnedItem;
 import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.LateCheck;
+import dev.thalweg.container.internal.StoredOperation;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.SharedObject;
