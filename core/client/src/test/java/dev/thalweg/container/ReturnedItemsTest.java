@@ -195,6 +195,31 @@ class ReturnedItemsTest {
     }
 
     @Test
+    void aTabKeepsANameForAsLongAsTheHistoryHasIt() throws ProtocolException {
+        Tab tab = new Tab(rig, Board.PARTS).open();
+        settle();
+        tab.container().disconnect();
+        play(new Board(tab.container()), "remove a");
+        play(ada, "rename a new");
+        settle();
+        ada.container().dispose();
+        tab.container().connect();
+        settle();
+
+        tab.reload().reload();
+        settle();
+        work = tab.returned;
+        assertThat(described()).isEqualTo("late-removal remove a by Ada");
+
+        // That is what the page finds if the service has replaced Eve by Ada.
+        tab.leave();
+        tab.records = List.of((JsonObject) JsonValue.parse(tab.records.get(0).toJson().replace("Ada", "Eve")));
+        tab.open();
+        settle();
+        assertThat(described()).isEqualTo("late-removal remove a by");
+    }
+
+    @Test
     void anItemNamesAllUsersAndItsOwnAuthor() {
         open(Way.MEMORY);
         bob.container().disconnect();

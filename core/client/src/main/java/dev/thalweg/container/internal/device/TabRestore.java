@@ -9,6 +9,7 @@ import dev.thalweg.container.internal.Replay;
 import dev.thalweg.container.internal.StoredOperation;
 import dev.thalweg.container.internal.summary.SummaryBase;
 import dev.thalweg.container.internal.versions.DocumentVersions;
+import dev.thalweg.container.internal.work.EditDescriptions;
 import dev.thalweg.container.internal.work.ReturnedState;
 import dev.thalweg.container.internal.work.ReturnedStates;
 import dev.thalweg.driver.DocumentService;
@@ -21,11 +22,15 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.protocol.MessageBody;
+import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.replication.internal.DeviceStore;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Completes the records of {@link TabWork} with the service's history, and replays them as those of a store. */
@@ -153,8 +158,31 @@ final class TabRestore {
         return true;
     }
 
+    /* Returns the users that the history still names. It lacks those who were erased or replaced since the record was written. */
+    private Set<JsonValue> writers() {
+        Set<JsonValue> users = new HashSet<>();
+        try {
+            if (history.base != null) {
+                SummaryBase.protocol(history.base).members()
+                        .forEach(member -> users.add(EditDescriptions.userOf(member.client())));
+            }
+            for (SequencedMessage message : history.messages) {
+                if (message.type() == MessageType.JOIN && message.body() instanceof MessageBody.Join join) {
+                    users.add(EditDescriptions.userOf(join.client()));
+                }
+            }
+        } catch (ProtocolException e) {
+            // The others count as unknown.
+        }
+        return users;
+    }
+
     private void finish() {
-        returned.forEach(state -> complete(state.document));
+        Set<JsonValue> writers = writers();
+        for (ReturnedState state : returned) {
+            complete(state.document);
+            state.forgetUsersExcept(writers);
+        }
         Replay replay = null;
         StoredCopy first = null;
         for (int i = 0; i < pending.size(); i++) {

@@ -13,6 +13,7 @@ import dev.thalweg.dds.internal.PlacingKernel;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.Client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,12 +38,16 @@ public class EditDescriptions {
         Quorum.Member member = container.quorum.member(clientId);
         sender = null;
         if (member != null && !member.client().userId().isEmpty()) {
-            JsonValue id = JsonValue.of(member.client().userId());
-            JsonObject user = JsonObject.of("id", id, "name",
-                    JsonValue.of(StoredOperation.string(member.client().user(), "name")));
-            sender = id.equals(container.user().get("id")) ? user.with("self", JsonValue.of(true)) : user;
+            JsonObject user = userOf(member.client());
+            sender = user.value(0).equals(container.user().get("id")) ? user.with("self", JsonValue.of(true)) : user;
         }
         return sender;
+    }
+
+    /** Returns how a place names the user of a client. */
+    public static JsonObject userOf(Client client) {
+        return JsonObject.of("id", JsonValue.of(client.userId()), "name",
+                JsonValue.of(StoredOperation.string(client.user(), "name")));
     }
 
     /** Keeps the places that a pending edit of a tree has now. Unless {@code again}, earlier ones stay. */

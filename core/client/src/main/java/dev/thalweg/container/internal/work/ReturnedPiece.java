@@ -12,14 +12,12 @@ import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.PlacingKernel;
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,14 +115,8 @@ final class ReturnedPiece {
 
         @Override
         public List<User> users() {
-            Set<JsonValue> all = new LinkedHashSet<>();
-            own.forEach(edit -> edit.places().forEach(place -> {
-                if (place.toJson().get(UnsentEdits.USERS) instanceof JsonArray users) {
-                    all.addAll(users.values());
-                }
-            }));
             List<User> users = new ArrayList<>();
-            all.forEach(user -> users.add(new User(StoredOperation.string(user, "id"),
+            UnsentEdits.usersOf(own).forEach(user -> users.add(new User(StoredOperation.string(user, "id"),
                     StoredOperation.string(user, "name"), user instanceof JsonObject json && json.has("self"))));
             return users;
         }

@@ -1,10 +1,13 @@
 package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.EditMarks;
 import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The edits that have returned together, and the state of the document that showed them. */
@@ -48,5 +51,16 @@ public final class ReturnedState {
             history = null;
         }
         edits.add(edit);
+    }
+
+    /** Removes the users from the edits that name another one than some results of {@link EditDescriptions#userOf}. */
+    public void forgetUsersExcept(Set<JsonValue> known) {
+        List<UnsentEdit> all = new ArrayList<>();
+        for (UnsentEdit edit : edits) {
+            Set<JsonValue> named = UnsentEdits.usersOf(List.of(edit));
+            named.removeIf(user -> user instanceof JsonObject json && known.contains(EditMarks.without(json, "self")));
+            all.add(named.isEmpty() ? edit : UnsentEdits.withoutUsers(edit, edit.labels()));
+        }
+        edits = all;
     }
 }

@@ -19,7 +19,9 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Describes operations that are not added to the document. {@code storage.md} has the members of their JSON. */
 public final class UnsentEdits {
@@ -95,6 +97,17 @@ public final class UnsentEdits {
             // It creates the tree.
         }
         return with(edit, places, edit.labels());
+    }
+
+    /** Returns those whose work some edits have met. */
+    static Set<JsonValue> usersOf(List<UnsentEdit> edits) {
+        Set<JsonValue> all = new LinkedHashSet<>();
+        edits.forEach(edit -> edit.places().forEach(place -> {
+            if (place.toJson().get(USERS) instanceof JsonArray users) {
+                all.addAll(users.values());
+            }
+        }));
+        return all;
     }
 
     /** Returns an edit whose places name neither users nor the nodes of its container. */
