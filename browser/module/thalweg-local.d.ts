@@ -272,7 +272,7 @@ export interface SessionEvents<Change> {
      * status, or 0 without a response. After 410 (the document was deleted) and 409 (the server has another kind of document,
      * or other edits with the same ids), the document can still be read. Opening it again gives the one that the server has.
      */
-    readonly failed: { readonly message: string; readonly status: number; readonly retryable: boolean };
+    readonly failed: { readonly message: string; readonly status: number; readonly retryable: boolean; readonly key?: string; readonly sentence?: string };
     /** A presence value was set, or removed if there is no `value`. */
     readonly present: { readonly namespace: string; readonly key: string; readonly value?: JsonValue };
 }
@@ -284,7 +284,7 @@ export interface SessionEvents<Change> {
 export interface SessionConnectionEvents {
     readonly connectionStateChanged: { readonly state: Session["connectionState"] };
     /** The session has ended: with the status 0 after {@link Session.close}, and otherwise with that of the failure. */
-    readonly closed: { readonly status: number; readonly reason: string };
+    readonly closed: { readonly status: number; readonly reason: string; readonly key?: string; readonly sentence?: string };
 }
 
 /** Synchronizes a document through a server. Local edits are sent at the end of the current turn of the event loop. */

@@ -60,6 +60,11 @@ export interface ThalwegError extends Error {
     readonly retryable?: boolean;
     /** For `service`: the minimum delay before a retry, or 0 if the service did not specify one. */
     readonly retryAfterMillis?: number;
+    /** For `service`, if Thalweg has worded the cause: the name of the elements' text for it, and the values of that text. */
+    readonly key?: string;
+    readonly arguments?: readonly string[];
+    /** For `service`: the cause alone, such as the text of a rule. The message also says what was attempted. */
+    readonly sentence?: string;
 }
 
 /** The argument of an event listener: the name of the event as `type`, and its details. */
@@ -584,7 +589,8 @@ export interface ContainerEvents {
     connected: { clientId: string };
     disconnected: { reason: string };
     connectionStateChanged: { state: ConnectionState; clientId?: string; reason: string };
-    reconnectScheduled: { delayMillis: number; status: number; reason: string };
+    /** It can have the `key` and the `sentence` of a {@link ThalwegError}, and so can `closed`. */
+    reconnectScheduled: { delayMillis: number; status: number; reason: string; key?: string; sentence?: string };
     /** There are unacknowledged local edits. */
     dirty: {};
     /** All local edits are acknowledged. */
@@ -618,7 +624,7 @@ export interface ContainerEvents {
     summaryAcknowledged: { handle: string; sequenceNumber: number };
     /** An event listener threw an error while a message from the service was processed. */
     listenerFailed: { error: unknown };
-    closed: { status: number; reason: string };
+    closed: { status: number; reason: string; key?: string; sentence?: string };
 }
 
 /**
@@ -718,6 +724,8 @@ export interface RejectedEdit {
 export interface DeferredEdit {
     /** The reason that the service gave for the latest attempt. */
     readonly reason: string;
+    /** The name of the elements' text for that reason, such as `reasonStorageFull`. */
+    readonly key?: string;
     /** How often the service has deferred the edit since the document was opened: at least 1. */
     readonly attempts: number;
     /** The operations of the edit. */

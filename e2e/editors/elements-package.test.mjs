@@ -7,7 +7,7 @@ import { buildSync } from "esbuild";
 import { JSDOM } from "jsdom";
 import { fullQuota } from "thalweg/stores";
 import { formText } from "./node_modules/thalweg/elements/forms.js";
-import { bareReason, isAboutComments, reasonKeyOf } from "./node_modules/thalweg/elements/reasons.js";
+import { reasonKeyOf } from "./node_modules/thalweg/elements/reasons.js";
 import { problemOf } from "./node_modules/thalweg/forms/model/problems.js";
 import { colorOf, ownColorOf, setUsers } from "./node_modules/thalweg/internal/colors.js";
 import { formProblem } from "./node_modules/thalweg/internal/wording.js";
@@ -71,11 +71,20 @@ const german = new JSDOM('<html lang="de">').window.document.documentElement;
 
 test("each reason of the service and the client has a translation", async () => {
     const { messages } = await import("thalweg/elements");
-    const isKnown = ({ method, reason, code }) =>
-        (method === "commentsNotRestored" ? isAboutComments(reason) : messages.de[reasonKeyOf({ reason: bareReason(reason), code })]);
-    assert.deepEqual(reasons.filter((each) => !isKnown(each)), [{ constant: "DeviceStore.CLEARED", reason: CLEARED }], "only a logout needs no text");
+    const lacksText = ({ key }) => key !== undefined && !(messages.en[key] && messages.de[key] && messages.en[key] !== messages.de[key]);
+    assert.deepEqual(reasons.filter(lacksText).map(({ key }) => key), [CLEARED], "only a logout needs no text");
+    assert.deepEqual(reasons.filter(({ key }) => !key).map(({ method }) => method), ["uploadRefused", "editRejected"], "these keep another key");
     assert.deepEqual(reasons.filter((each) => each.code && problemOf(each).reason === each.reason), [], "forms replace those with a code");
-    assert.deepEqual(reasons.flatMap(({ reason }) => fullQuota({ status: 429, message: reason }) ?? []), ["storage", "storage", "documents", "connections"]);
+    assert.deepEqual(reasons.flatMap(({ key }) => fullQuota({ status: 429, key }) ?? []), ["storage", "storage", "documents", "connections"]);
+});
+
+test("a sentence is looked up only if it has come from 0.1.0 without labels", () => {
+    assert.deepEqual(reasons.filter(({ reason, code }) => reasonKeyOf({ reason, code }) || formText(problemOf({ reason, code }), german) !== reason), []);
+    const unknown = reasons.filter(({ reason }) => !reasonKeyOf({ reason, unlabelled: true }));
+    // No edit that 0.1.0 has stored and no 403 of its history has these, or the client labels them.
+    assert.deepEqual(unknown.filter(({ key }) => !/InvalidToken|SignedOut/.test(key)).map(({ method, constant }) => method ?? constant), [
+        "failed", "busy", "tooLarge", "placeDeleted", "DeviceStore.CLEARED", "otherUser", "suspended", "commentsNotRestored", "documentsFull",
+        "tooManyConnections", "invalidValue", "editRejected"]);
 });
 
 test("the reasons of an application's rules are not replaced", () => {
@@ -83,7 +92,7 @@ test("the reasons of an application's rules are not replaced", () => {
         "the service is not offered in May", "The batch has more than 20 items", "The document is locked until Monday",
         "You may not edit the document after its approval", "the title has 90 characters, the limit is 80",
         "The scope of an approved order is fixed", "You may not quote the comments of others", "Scans cannot be read here",
-    ].filter((reason) => reasonKeyOf({ reason })), []);
+    ].filter((reason) => reasonKeyOf({ reason, unlabelled: true })), []);
 });
 
 test("a rule's text is shown as written, whatever its code", () => {

@@ -39,11 +39,16 @@ test("it still shows what has changed in the table", () => {
 
 test("a refusal shows the reason of a rule, and nothing that is meant for developers", (context) => {
     context.mock.method(console, "warn", () => {});
-    const refused = (message) => failureOf({ status: 403, message }, german);
-    assert.equal(refused("POST /documents/acme/vet-1/restore gave 403: Der Dienstplan ist abgeschlossen"), "Der Dienstplan ist abgeschlossen");
-    assert.equal(refused("tokenProvider: GET /thalweg/token gave 403"), german.reasonNoAccess);
-    assert.equal(refused('form cannot be {"room":null} (room is required)'), german.reasonInvalid);
-    assert.equal(refused('{"error":"Forbidden"}'), german.reasonFailed);
+    const refused = (sentence, labels) => failureOf({ status: 403, message: `POST /documents/acme/vet-1/restore gave 403: ${sentence}`, sentence, ...labels }, german);
+    assert.equal(refused("Der Dienstplan ist abgeschlossen"), "Der Dienstplan ist abgeschlossen");
+    assert.equal(refused("The document is locked"), "The document is locked");
+    assert.equal(refused("GET /thalweg/token gave 403", { key: "reasonNoAccess" }), german.reasonNoAccess);
+    assert.equal(refused("Reworded", { key: "reasonInvalid" }), german.reasonInvalid);
+    assert.equal(failureOf({ status: 403, message: '{"error":"Forbidden"}' }, german), german.reasonFailed);
+
+    const of010 = (sentence) => refused(sentence, { unlabelled: true });
+    assert.deepEqual(["Der Dienstplan ist abgeschlossen", "The document is locked", 'form cannot be {"room":null} (room is required)'].map(of010),
+        ["Der Dienstplan ist abgeschlossen", german.reasonLocked, german.reasonInvalid]);
 });
 
 test("a result names rows by their titles", (context) => {

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { JSDOM } from "jsdom";
+import { ThalwegClient } from "thalweg/app";
 import { backendTokens } from "thalweg/backend";
 import { messages } from "thalweg/elements";
 import { formText } from "./node_modules/thalweg/elements/forms.js";
@@ -11,7 +12,7 @@ const SOURCES = "../../integrations/spring/src/main/java/dev/thalweg/spring/inte
 const TOO_LONG = "This value is too long";
 
 const shown = (reason, lang, labels) =>
-    formText({ reason, code: "row-invalid-value", ...labels }, new JSDOM(`<html lang="${lang}">`).window.document.documentElement);
+    formText({ reason, code: "row-invalid-value", unlabelled: true, ...labels }, new JSDOM(`<html lang="${lang}">`).window.document.documentElement);
 
 test("a page that has named no language keeps the link's sentences", () => {
     assert.equal(shown(TOO_LONG, "de"), TOO_LONG);
@@ -39,13 +40,31 @@ test("a key counts before the sentence, unless the page does not know it", () =>
     assert.deepEqual(["linkOfALaterRelease", "reasonOfALaterRelease", "constructor"].map((key) => shown("New", "de", { key })), ["New", "New", "New"]);
 });
 
-test("sentences without a key, as in a store, have translations", () => {
+test("the sentences that 0.1.0 has stored have translations", () => {
     assert.deepEqual(["lines.price cannot be changed here", "lines.total cannot be set here", "Rows of lines cannot be deleted here",
         "'1e3' is not a whole number from -9223372036854775808 to 9223372036854775807 without leading zeros",
         "+12000-01-01 is not in the years 1 to 9999", "This text cannot be edited here, because it would lose <figure>",
-        "This record cannot be read, because city is empty in the database", "This record does not exist or has been deleted",
+        "This record cannot be read, because city is empty in the database",
     ].filter((each) => shown(each, "de") === each), []);
     assert.match(shown("This change cannot be saved, because it would also change or move the template tag {{#if due}}", "de"), /^Diese .+: \{\{#if due\}\}$/);
+});
+
+test("a refusal of the starter keeps its key", async () => {
+    const fetch = async () => Response.json({ message: "Reworded", key: "linkUnreadable" }, { status: 403 });
+    await assert.rejects(backendTokens("http://shop.test/thalweg", { fetch }).fetchToken({ tenantId: "acme", documentId: "part-1" }), { key: "linkUnreadable" });
+});
+
+test("a token provider that has only the starter's sentence gives an error with its key", async () => {
+    const keyOf = (message) => new ThalwegClient({ url: "http://shop.test", tokenProvider: { fetchToken: () => Promise.reject({ message, canRetry: false }) } })
+        .getContainer("part-1", { initialObjects: {} }).catch(({ key }) => key);
+    assert.deepEqual(await Promise.all(["This record does not exist or has been deleted", "This record cannot be read from the database", "No"].map(keyOf)),
+        ["linkRecordMissing", "linkUnreadable", "reasonNoAccess"]);
+});
+
+test("the text of a rule is not taken for a sentence of a link", () => {
+    const texts = ["Amount cannot be changed here", "amount cannot be changed here", TOO_LONG];
+    assert.deepEqual(texts.map((each) => shown(each, "de", { unlabelled: undefined })), texts);
+    assert.equal(shown(texts[0], "de"), texts[0], "nor if 0.1.0 has stored it");
 });
 
 test("English stays exact, a page can add a language, and the reasons of hooks stay", () => {

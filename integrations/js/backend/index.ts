@@ -55,8 +55,11 @@ interface Early {
 
 /** An error in the form that clients expect of token providers. */
 class BackendError extends Error {
-    /** @param userId that of a refused user, if the backend has named it */
-    constructor(message: string, readonly status: number, readonly retryable: boolean, readonly userId?: unknown) {
+    /**
+     * @param userId that of a refused user, if the backend has named it
+     * @param key that of the reason, which the client passes on
+     */
+    constructor(message: string, readonly status: number, readonly retryable: boolean, readonly userId?: unknown, readonly key?: unknown) {
         super(message);
     }
 }
@@ -222,7 +225,7 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
     const challenged = /\binsufficient_scope\b/.test(response.headers.get("WWW-Authenticate") ?? "");
     const refused = status === 403 && (challenged || (body !== undefined && body.timestamp === undefined));
     const message = typeof body?.message === "string" && body.message ? body.message : `${url} responded with ${status}`;
-    throw new BackendError(message, status, !refused, body?.userId);
+    throw new BackendError(message, status, !refused, body?.userId, body?.key);
 }
 
 /** Returns the successful response that a link of the page has requested. A browser gives it to one request without options. */

@@ -148,9 +148,10 @@ function imageFiles(data: DataTransfer | null, { content }: Slice): File[] {
 }
 
 /* The message of a failed request has its address, and perhaps the page of a proxy. */
-function reasonOf({ message, status }: Error & { status?: number }): string {
+function reasonOf(error: Error & { status?: number }): string {
+    const { message, status } = error;
     return !/^(GET|POST) /.test(message) ? message
-        : fullQuota({ message, status }) ? "the storage is full"
+        : fullQuota(error) ? "the storage is full"
         : status === 413 ? "it is too large for the server"
         : status ? `the server has refused it with the status ${status}` : "the server cannot be reached";
 }

@@ -115,7 +115,7 @@ export const tenantOf = (container: object) => hookOf<string>(container, "thalwe
 /** Returns the beginning of a container's keys in the local storage, or undefined if it has no store. */
 export const storagePrefixOf = (container: object) => hookOf<string>(container, "thalweg.typed");
 
-/** Returns why an upload waits in the store, and why the last one has failed. */
+/** Returns the keys of why an upload waits in the store, and of why the last one has failed. */
 export const uploadRefusalsOf = (document: object): readonly [stored?: string, failed?: string] =>
     hookOf<() => [string, string]>(document, "thalweg.uploadRefusals")?.() ?? [];
 

@@ -1,18 +1,18 @@
-// Finds the key of a reason that has come without one: from a store, or with a deferral or a failed request.
+// Finds the key of a reason that has come without labels: 0.1.0 has stored it, or is the service that has sent it.
 
-/** A reason, with the labels that it may have. */
+/** A reason, with the labels that it may have. Without any, an application has worded it. */
 export interface Labelled {
     readonly reason: string;
     readonly key?: string | undefined;
     readonly arguments?: readonly string[] | undefined;
+    readonly unlabelled?: boolean | undefined;
 }
 
 /*
- * The sentences of Reasons.java, TokenProblem.java, the links and the restores, by the names of their texts. `*` stands for a value, `%`
- * for a value without spaces, and `?` for an optional detail. Codes do not identify them: many have none, and rules can use any code.
+ * The sentences of 0.1.0, which gets no further ones. ReturnReasons.java has the most frequent. `*` stands for a value, `%` for a name
+ * that is not capitalized, unlike the first word of a rule's text, and `?` for an optional detail.
  */
 const SENTENCES: Readonly<Record<string, readonly string[]>> = {
-    reasonPlaceDeleted: ["Another user has deleted the place of this edit"],
     reasonConflict: ["Another user may have brought back the same content as this undo", "A restore has replaced the text around this edit"],
     reasonMisfit: ["An update of the application changed the form *"],
     reasonLocked: ["The part '*' is locked", "The document is locked"],
@@ -22,15 +22,10 @@ const SENTENCES: Readonly<Record<string, readonly string[]>> = {
         "You may not move the comments of others to other words", "* with the id '*' and the name '*' of your token",
         "Must provide an authorization token", "Missing scopes in token claims", "Token missing required scope?",
         "DocumentId and/or TenantId in token claims do not match requested resource"],
-    // The second one is the refusal of a token provider.
-    reasonNoAccess: ["Access was revoked", "no access: *"],
-    reasonOtherUser: ["*Another user has logged in"],
+    reasonNoAccess: ["Access was revoked"],
     reasonDecided: ["The suggestion was decided or changed in the meantime"],
     reasonDocumentFull: ["The document would be too large: it would need about *, the limit is *"],
     reasonStorageFull: ["*The tenant '*' has stored * bytes; its quota is *"],
-    reasonDocumentsFull: ["*The tenant '*' has stored * documents; its quota is *"],
-    reasonConnectionsFull: ["*Too many connections: the limit is *"],
-    reasonSuspended: ["*Your organization is suspended"],
     reasonTooLarge: ["The batch has more than * characters, the limit is *", "a comment has * characters, the limit is *",
         "a comment mentions * users, the limit is *"],
     reasonBusy: ["The edit could not be checked", "The edit could not be checked within * ms",
@@ -45,10 +40,7 @@ const SENTENCES: Readonly<Record<string, readonly string[]>> = {
     reasonEarlierRelease: ["The edit was made with release *, is updated"],
     reasonUnsendable: ["The page was reloaded, and this edit could not be sent again"],
     reasonOutdated: ["The document had to be loaded again before this edit was saved"],
-    reasonDependent: ["it needs an edit that was rejected"],
-    reasonLateWrite: ["Another user has changed this value in the meantime"],
-    reasonLateRemoval: ["Another user has edited what this change would remove"],
-    reasonLateMove: ["Another user has moved or removed this element or its destination", "Another user has moved or removed the destination of this move"],
+    reasonLateMove: ["Another user has moved or removed the destination of this move"],
     reasonFormChanged: ["This field has no column in the database", "This page has another version *"],
     linkForbidden: ["You are not permitted to make this change"],
     linkInvalid: ["The database does not accept this value", "'*' is not a whole number from % to % without leading zeros"],
@@ -67,25 +59,24 @@ const SENTENCES: Readonly<Record<string, readonly string[]>> = {
     linkChanged: ["This value has just been changed elsewhere", "This row has just been changed elsewhere", "These rows have just been reordered elsewhere"],
     linkRowMissing: ["This row has been deleted or moved elsewhere"],
     linkRowExists: ["This row has already been saved"],
-    linkRecordMissing: ["This record has been deleted", "This record does not exist or has been deleted"],
-    linkUnreadable: ["This record cannot be read from the database", "This record cannot be read, because % is empty in the database"],
+    linkRecordMissing: ["This record has been deleted"],
+    linkUnreadable: ["This record cannot be read, because % is empty in the database"],
     linkNoImages: ["This text cannot have attached images"],
     linkMarkup: ["This change cannot be saved, because it would also change formatting *"],
     linkTemplateTag: ["This change cannot be saved, because it would also change or move the template tag *"],
-    historyCommentsStay: ["*: comments, which stay as they are"],
 };
 
-const patternOf = (sentence: string) => new RegExp(`^${sentence.replaceAll("?", "(?:: .+)?").replaceAll("*", "(.*?)").replaceAll("%", "(\\S+)")}$`, "s");
+const patternOf = (sentence: string) => new RegExp(`^${sentence.replaceAll("?", "(?:: .+)?").replaceAll("*", "(.*?)").replaceAll("%", "([^A-Z\\s]\\S*)")}$`, "s");
 
 const PATTERNS = Object.entries(SENTENCES).flatMap(([key, sentences]) => sentences.map((sentence): [RegExp, string] => [patternOf(sentence), key]));
-// Without its code, the check of types is recognized by a part with a path, and by details in parentheses.
-PATTERNS.push([/^[\w-]+\.\S+ (?:must have a value|cannot be .+ \(.+\))$/s, "reasonInvalid"]);
+// Without its code, the check of types is recognized by a part with a path, and by JSON or details in parentheses.
+PATTERNS.push([/^[\w-]+(?:\.\S+ (?:must have a value|cannot be .+ \(.+\))|(?:\.\S+)? cannot be [[{].+)$/s, "reasonInvalid"]);
 
 /** Returns the key and the arguments of a reason, or undefined if an application has worded it. */
-export function identify({ reason, key, arguments: given = [] }: Labelled): { readonly key: string; readonly arguments: readonly string[] } | undefined {
+export function identify({ reason, key, arguments: given = [], unlabelled }: Labelled): { readonly key: string; readonly arguments: readonly string[] } | undefined {
     if (key !== undefined) {
         return { key, arguments: given };
     }
-    const [pattern, found] = PATTERNS.find(([each]) => each.test(reason)) ?? [];
+    const [pattern, found] = unlabelled && PATTERNS.find(([each]) => each.test(reason)) || [];
     return pattern && { key: found!, arguments: pattern.exec(reason)!.slice(1) };
 }

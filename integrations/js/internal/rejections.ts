@@ -8,18 +8,14 @@ export const INVALID_ROW = "row-invalid";
 export const LATE_WRITE = "late-write";
 
 /* The service writes these reasons for developers: see Reasons.java. A rule can use the same codes for its own texts. */
-const TECHNICAL = new Map<unknown, RegExp>([
-    ["invalid-value", /^(the part .+ must be of type .+|[^\s.]+(\..+ (must have a value|cannot be (".*|-?\d\S*|true|false|null)( \(.+)?)|(\..+)? cannot be [[{].+))$/s],
-    ["unreadable-value", /^.+ is .+, which the type cannot read: /s],
-    ["batch-too-large", /^The batch has more than \d+ characters, the limit is \d+$/],
-]);
+const TECHNICAL: unknown[] = ["invalid-value", "unreadable-value", "batch-too-large"];
 
 /** Returns whether the service has rejected a value for its type or its size. */
-export const isTechnical = ({ reason, code, key }: Problem): boolean => (key === undefined ? TECHNICAL.get(code)?.test(reason) ?? false : TECHNICAL.has(code));
+export const isTechnical = ({ code, key }: Problem): boolean => key !== undefined && TECHNICAL.includes(code);
 
 /** Returns the fields that make a linked row invalid. The path is empty if the form has no such field. */
 export function violationsOf({ reason, arguments: given }: Problem): { readonly path: string; readonly reason: string }[] {
-    // Rules, and work that be4556f3 has stored, have only the sentence "name: message; …".
+    // A rule cannot give arguments, so it has the syntax "name: message; …" for them.
     const values = given ?? reason.split(/; (?=[\w.]+: )/).flatMap((part) => /^([\w.]+): (.*)/s.exec(part)?.slice(1) ?? ["", part]);
     return values.flatMap((path, i) => (i % 2 === 0 ? { path, reason: values[i + 1] ?? "" } : []));
 }

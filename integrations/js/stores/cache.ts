@@ -174,7 +174,7 @@ class Entry<T> implements Wanted {
         const { work } = this;
         if ("error" in this.state && !this.#opening) {
             void this.#open();
-        } else if (work?.closed && closingOf(work.link)?.reason !== CLEARED) {
+        } else if (work?.closed && closingOf(work.link)?.key !== CLEARED) {
             // Closing waits until the store has passed on the edits. Without one, the page goes on showing them.
             this.state = { opening: this.#open(work.link.close({ discard: true })) };
             this.#changed();

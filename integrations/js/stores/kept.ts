@@ -67,8 +67,8 @@ export class KeptValues {
     /** @param folder continues the keys of records that are not those of forms, and ends with a slash */
     constructor(readonly container: Container, private readonly folder = "") {
         if (hasStore(container) && !container.disposed) {
-            container.on("closed", ({ reason }) => {
-                if (reason === CLEARED) {
+            container.on("closed", ({ key }) => {
+                if (key === CLEARED) {
                     this.write([]);
                     this.#ended = true;
                 }

@@ -1,5 +1,4 @@
-// Recognizes refusals for a tenant's quota. The nacks of Fluid's protocol have no code for them, so the service keeps these
-// words in its messages: see docs/quotas.md.
+// Recognizes refusals for a tenant's quota.
 
 import { discardUploads, uploadRefusalsOf } from "../internal/hooks.js";
 
@@ -38,22 +37,17 @@ export function waitingUploadsOf(document: object): WaitingUploads {
     return waitingUploads.get(document) ?? waitingUploads.set(document, new WaitingUploads(document)).get(document)!;
 }
 
-function quotaIn(reason = ""): QuotaName | undefined {
-    return reason.includes(" bytes; its quota is ") ? "storage"
-        : reason.includes(" documents; its quota is ") ? "documents"
-        : reason.includes("Too many connections: ") ? "connections" : undefined;
-}
+const QUOTAS = new Map<unknown, QuotaName>([["reasonStorageFull", "storage"], ["reasonDocumentsFull", "documents"], ["reasonConnectionsFull", "connections"]]);
 
 /** Returns the quota because of which a call such as `open`, `duplicate` or `uploadBlob` has failed, or else undefined. */
 export function fullQuota(error: unknown): QuotaName | undefined {
-    const { status, message } = Object(error) as { status?: unknown; message?: unknown };
-    return status === 429 ? quotaIn(String(message)) : undefined;
+    return QUOTAS.get((Object(error) as { key?: unknown }).key);
 }
 
-/** @param reasons why the edits or the connection of the document wait */
-export function fullQuotaOf(document: object, ...reasons: (string | undefined)[]): FullQuota | undefined {
+/** @param keys those of the reasons why the edits or the connection of the document wait */
+export function fullQuotaOf(document: object, ...keys: (string | undefined)[]): FullQuota | undefined {
     const [stored, failed] = uploadRefusalsOf(document);
-    const awaited = [...reasons, stored].map((reason) => quotaIn(reason)).find(Boolean);
-    const quota = awaited ?? quotaIn(failed);
-    return quota && { quota, waiting: awaited !== undefined, ...quotaIn(stored) && { discardUploads: waitingUploadsOf(document).discard } };
+    const awaited = [...keys, stored].map((key) => QUOTAS.get(key)).find(Boolean);
+    const quota = awaited ?? QUOTAS.get(failed);
+    return quota && { quota, waiting: awaited !== undefined, ...QUOTAS.has(stored) && { discardUploads: waitingUploadsOf(document).discard } };
 }

@@ -45,7 +45,7 @@ export interface Status {
      */
     readonly returnedValues?: readonly ReturnedValue[];
     /** Why the document was closed, for example with the status 403 after access was withdrawn. */
-    readonly closed: { readonly status: number; readonly reason: string } | undefined;
+    readonly closed: { readonly status: number; readonly reason: string; readonly key?: string; readonly sentence?: string } | undefined;
     /** Set if `useDocument` has loaded the document again. See `Container.replaceWhenOutdated`. */
     readonly replaced: {
         /** The closed container, which can still be read. */
@@ -133,8 +133,8 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
             deferred = edit;
             changed();
         }) : undefined;
-        const stopRefusals = "onDeferredEdit" in link ? link.on("reconnectScheduled", ({ reason }) => {
-            refusal = reason;
+        const stopRefusals = "onDeferredEdit" in link ? link.on("reconnectScheduled", ({ key }) => {
+            refusal = key;
             changed();
         }) : undefined;
         const stopUploads = "onUploadingChanged" in link ? link.onUploadingChanged(changed) : undefined;
@@ -151,7 +151,7 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
         locked: "locked" in link && link.locked,
         rejected: rejections.get(link),
         deferred,
-        full: fullQuotaOf(link, deferred?.reason, refusal),
+        full: fullQuotaOf(link, deferred?.key, refusal),
         returnedValues: typed.returned,
         closed: closingOf(link),
         replaced: replacements.get(link),

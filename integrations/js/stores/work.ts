@@ -28,8 +28,8 @@ export type Item =
     /** The values in the document's forms, which tell themselves whether there are any, and whether they would end with the page. */
     | { readonly kind: "values"; readonly exist: () => boolean; readonly atRisk: () => boolean };
 
-/** The reason with which `clearStore` closes containers. */
-export const CLEARED = "the store was cleared";
+/** The key with which `clearStore` closes containers. */
+export const CLEARED = "storeCleared";
 /** The channel on which an ending page announces the work that it leaves in a store, with the document's prefix. */
 export const ENDED_PAGES = "thalweg/ended";
 const GONE = 410;
@@ -59,8 +59,9 @@ export const closingOf = (link: Link): Status["closed"] => (link.connectionState
 
 export function recordClosing(link: Link): Unsubscribe {
     return "state" in link
-        ? link.on("failed", ({ status, message, retryable }) => retryable || closings.set(link, { status, reason: message }))
-        : link.on("closed", ({ status, reason }) => closings.set(link, { status, reason }));
+        ? link.on("failed", ({ status, message, retryable, key, sentence = "" }) => retryable
+            || closings.set(link, { status, reason: message, ...key && { key, sentence } }))
+        : link.on("closed", ({ status, reason, key, sentence = "" }) => closings.set(link, { status, reason, ...key && { key, sentence } }));
 }
 
 /** The unsaved work of one container or session. */
@@ -216,7 +217,7 @@ export class DocumentWork implements Author {
     /** Call it when the result of an item's function may have changed. */
     readonly changed = (): void => {
         this.id ??= this.container?.id;
-        this.#cleared ||= closingOf(this.link)?.reason === CLEARED;
+        this.#cleared ||= closingOf(this.link)?.key === CLEARED;
         const { unsaved, closed } = this;
         workHooksOf(this.link)?.setUnsaved(unsaved);
         // An edit can be rejected after its view has ended.

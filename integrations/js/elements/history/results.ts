@@ -1,28 +1,20 @@
 // What thalweg-history says about its requests.
 
-import { isTechnical } from "../../internal/rejections.js";
+import type { Labelled } from "../../internal/reasons.js";
 import type { RestorePreview, RestoreResult, ThalwegError } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
-import { bareReason, isAboutComments, linkReason, reasonKeyOf } from "../reasons.js";
+import { linkReason, reasonKeyOf } from "../reasons.js";
 import type { Names } from "./names.js";
-
-const PROVIDER = /^tokenProvider: /;
-/* The body of a response, as from a proxy, or a stored value. */
-const DATA = /\{\s*"|^\s*</;
 
 /** Returns what a user reads about a failed request, and logs what a developer needs. */
 export function failureOf(error: unknown, texts: Messages): string {
     console.warn("Thalweg:", error);
-    const { status = -1, message = "" } = error as Partial<ThalwegError>;
-    const reason = bareReason(message);
-    const key = reasonKeyOf({ reason: reason.replace(PROVIDER, "") });
-    if (!key && status === 403) {
-        // The starter words this for users if a linked row is missing or unreadable.
-        const words = PROVIDER.test(reason) ? /This record .+/.exec(reason)?.[0] : reason;
-        return words === undefined ? texts.reasonNoAccess
-            : isTechnical({ reason, code: "invalid-value" }) ? texts.reasonInvalid
-                // Any other refusal has the text of a rule, a hook or a constraint.
-                : DATA.test(words) ? texts.reasonFailed : linkReason({ reason: words }, texts) ?? words;
+    const { status = -1, sentence = "", ...labels } = error as Partial<ThalwegError & Labelled>;
+    const problem = { ...labels, reason: sentence };
+    const key = reasonKeyOf(problem);
+    // Such a refusal has the text of a link, a rule, a hook or a constraint. The page of a proxy has none.
+    if (!key && status === 403 && sentence) {
+        return linkReason(problem, texts) ?? sentence;
     }
     return key ? texts[key] : {
         0: texts.reasonOffline, 401: texts.reasonSignedOut, 410: texts.historyGone, 413: texts.reasonTooLarge,
@@ -38,14 +30,11 @@ interface Omitted {
     readonly comments: boolean;
 }
 
-/* See "Restore of a linked document" in docs/specifications/history.md. Each line begins with the name of its part. */
-function omittedIn({ omitted, omissions }: RestoreResult | RestorePreview, names: Names): Omitted {
+/* See "Restore of a linked document" in docs/specifications/history.md. */
+function omittedIn({ omissions = [] }: RestoreResult | RestorePreview, names: Names): Omitted {
     const [kept, lost, inexact] = [new Set<string>(), new Set<string>(), new Set<string>()];
     let comments = false;
-    omitted.forEach((reason, i) => {
-        const omission = omissions?.[i];
-        const key = omission?.key;
-        const [part = reason.split(/: | at \//)[0]!, field, row] = omission?.arguments ?? [];
+    omissions.forEach(({ key, arguments: [part = "", field, row] }) => {
         const name = names.column(part, field?.split(".") ?? []);
         const title = row && names.value(JSON.parse(row), part, []);
         if (key === "historyCommentsStay") {
@@ -84,7 +73,8 @@ export function resultOf(result: RestoreResult, names: Names, single: boolean): 
     const { texts } = names;
     const { kept, lost, inexact, comments } = omittedIn(result, names);
     const [whole, partial] = single ? [texts.historyReverted, texts.historyPartlyReverted] : [texts.historyRestored, texts.historyPartlyRestored];
-    result.omitted.filter((line) => !isAboutComments(line)).forEach((line) => console.warn(`Thalweg: not restored: ${line}`));
+    result.omitted.filter((_, i) => result.omissions?.[i]?.key !== "historyCommentsStay")
+        .forEach((line) => console.warn(`Thalweg: not restored: ${line}`));
     return [
         result.unchanged ? texts.historyNotRestored : kept || lost ? partial : whole,
         kept && texts.historyKept(kept),

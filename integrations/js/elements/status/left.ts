@@ -51,8 +51,7 @@ export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Mes
 }
 
 export function errorText(error: unknown, texts: Messages): string | undefined {
-    const { status = 0, message } = Object(error) as { status?: number; message?: unknown };
-    return closingText({ status, reason: String(message) }, texts);
+    return closingText({ status: 0, ...Object(error) as object }, texts);
 }
 
 export const typedWords = (typed: readonly Kept[]): Words[] => typed.map(({ label, text, words = text }) => ({ label, text: words }));

@@ -35,15 +35,14 @@ export function problemsOf(container: Container): Problems {
 }
 
 /** Returns why a document was closed or cannot be opened, if the user's login or access is the cause. */
-export function closingText({ status, reason }: NonNullable<Status["closed"]>, texts: Messages): string | undefined {
+export function closingText({ status, key, sentence = "" }: Omit<NonNullable<Status["closed"]>, "reason">, texts: Messages): string | undefined {
     // The starter words this for users if a linked row is missing or unreadable.
-    const row = status === 403 && /This record .+/.exec(reason);
-    if (row) {
-        return linkReason({ reason: row[0] }, texts) ?? `${row[0]}.`;
+    if (status === 403 && key?.startsWith("link")) {
+        return linkReason({ reason: sentence, key }, texts) ?? `${sentence}.`;
     }
     // Deleting a document also revokes its tokens, so the status does not tell which has happened.
     return status === 403 || status === 404 ? texts.reasonNoAccess
-        : status !== 401 ? undefined : reasonKeyOf({ reason }) === "reasonOtherUser" ? texts.reasonOtherUser : texts.reasonSignedOut;
+        : status !== 401 ? undefined : key === "reasonOtherUser" ? texts.reasonOtherUser : texts.reasonSignedOut;
 }
 
 /** Returns the notice for a document that an error has closed. A local-first one has no container. */
@@ -110,8 +109,8 @@ class Problems {
                 this.#isFormChanged ||= rejected.key === "reasonFormChanged";
                 changed();
             }),
-            container.on("reconnectScheduled", ({ reason }) => {
-                this.#suspended = reasonKeyOf({ reason }) === "reasonSuspended";
+            container.on("reconnectScheduled", ({ key }) => {
+                this.#suspended = key === "reasonSuspended";
                 changed();
             }),
             container.watchReturnedWork((work) => {
@@ -126,7 +125,8 @@ class Problems {
         const { container } = this;
         this.#uploadDismissed &&= full !== undefined;
         this.#suspended &&= connectionState === "disconnected" || connectionState === "connecting";
-        this.#watchRelease(deferred !== undefined && reasonKeyOf(deferred) === "reasonEarlierRelease");
+        // For 0.1.0: its deferrals have no keys. None has the text of a rule.
+        this.#watchRelease(deferred !== undefined && reasonKeyOf({ ...deferred, unlabelled: true }) === "reasonEarlierRelease");
         // A draft is read-only while it is being merged.
         this.#blocked = readOnly && dirty && connectionState !== "closed" && !("merge" in container)
             ? this.#blocked ?? { document: container, edits: container.unsentEdits } : undefined;

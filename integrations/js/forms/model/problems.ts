@@ -1,5 +1,6 @@
 // The problems of fields and rows.
 
+import type { Labelled } from "../../internal/reasons.js";
 import { INVALID_ROW, isTechnical } from "../../internal/rejections.js";
 import { formProblem, messageOf, type Message } from "../../internal/wording.js";
 import type { Problem } from "../options.js";
@@ -42,10 +43,10 @@ export function withoutEnter(problem: Problem): Problem {
 }
 
 /** Returns the problem that a user sees for a rejection. */
-export function problemOf(rejected: Problem): Problem {
-    const { reason, code, key } = rejected;
+export function problemOf(rejected: Problem & Labelled): Problem {
+    const { reason, code, key, unlabelled } = rejected;
     if (!isTechnical(rejected)) {
-        return key === undefined ? { reason, code } : { reason, code, key, arguments: rejected.arguments };
+        return key === undefined ? { reason, code, ...unlabelled && { unlabelled } } : { reason, code, key, arguments: rejected.arguments };
     }
     console.warn(`Thalweg: ${reason}`);
     return formProblem(code, code === "invalid-value" ? "formInvalid" : "formFailed");

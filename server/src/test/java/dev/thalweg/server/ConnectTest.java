@@ -16,12 +16,14 @@ import org.junit.jupiter.api.Test;
 
 /** The response to connection requests, and all reasons to reject them. */
 class ConnectTest extends OneDocument {
-    private void refused(@Nullable String token, String id, int code, String message) throws Exception {
+    private void refused(@Nullable String token, String id, int code, String message, @Nullable String key)
+            throws Exception {
         try (RawClient client = RawClient.open(server)) {
             client.connect(id, "write", token, true, null);
             JsonObject error = (JsonObject) client.await("connect_document_error").get(1);
             assertThat(error.toJson())
-                    .isEqualTo("{\"code\":" + code + ",\"message\":" + JsonValue.of(message).toJson() + "}");
+                    .isEqualTo("{\"code\":" + code + ",\"message\":" + JsonValue.of(message).toJson()
+                            + (key == null ? "" : ",\"key\":\"" + key + '"') + "}");
             client.ping();
             assertThat(client.operations()).isEmpty();
         }
@@ -110,20 +112,20 @@ class ConnectTest extends OneDocument {
     @Test
     void rejectsInvalidTokens() throws Exception {
         double later = System.currentTimeMillis() / 1000.0 + 60;
-        refused(null, document, 403, "Must provide an authorization token");
-        refused("garbage", document, 401, "Invalid token");
+        refused(null, document, 403, "Must provide an authorization token", "reasonForbidden");
+        refused("garbage", document, 401, "Invalid token", "reasonInvalidToken");
         refused(TestTokens.sign("HS256", TestTokens.claims("tinylicious", document, Scopes.ALL, later), "x"), document,
-                401, "Invalid token signature");
+                401, "Invalid token signature", "reasonInvalidToken");
         refused(TestTokens.sign("HS256", TestTokens.claims("tinylicious", document, Scopes.ALL, 1e9), "12345"),
-                document, 401, "Token has expired");
+                document, 401, "Token has expired", "reasonSignedOut");
         refused(TestTokens.of("another", Scopes.ALL), document, 403,
-                "DocumentId and/or TenantId in token claims do not match requested resource");
-        refused(TestTokens.of(document, List.of()), document, 403, "Missing scopes in token claims");
+                "DocumentId and/or TenantId in token claims do not match requested resource", "reasonForbidden");
+        refused(TestTokens.of(document, List.of()), document, 403, "Missing scopes in token claims", "reasonForbidden");
     }
 
     @Test
     void rejectsMissingDocuments() throws Exception {
-        refused(TestTokens.of("nowhere", Scopes.ALL), "nowhere", 404, "No such document: nowhere");
+        refused(TestTokens.of("nowhere", Scopes.ALL), "nowhere", 404, "No such document: nowhere", null);
     }
 
     @Test

@@ -75,7 +75,7 @@ class LateRemovalTest {
     void itsDeferralCostsNoReplica() throws Exception {
         send(REMOVAL, JsonObject.EMPTY);
 
-        assertThat(ben.nack().string("message")).isEqualTo(Reasons.outdated());
+        assertThat(ben.nack().string("message")).isEqualTo(Reasons.outdated().sentence());
         assertThat(service.keys(id)).containsExactly("card");
         assertThat(service.loads).hasValue(1);
     }
@@ -84,7 +84,7 @@ class LateRemovalTest {
     void itIsStillCheckedWhenItIsSentAgain() throws Exception {
         send(REMOVAL, SENT_AGAIN);
 
-        assertThat(ben.nack().string("message")).isEqualTo(Reasons.outdated());
+        assertThat(ben.nack().string("message")).isEqualTo(Reasons.outdated().sentence());
         assertThat(service.keys(id)).containsExactly("card");
     }
 
@@ -114,7 +114,7 @@ class LateRemovalTest {
         send(REMOVAL, JsonObject.EMPTY);
 
         if (second) {
-            assertThat(ben.nack().string("message")).isEqualTo(Reasons.outdated());
+            assertThat(ben.nack().string("message")).isEqualTo(Reasons.outdated().sentence());
         } else {
             awaitStored();
         }

@@ -40,7 +40,7 @@ class RebaseScopeTest {
             ben.submit(removeAndUndo(id), edit(TEXT, INSERTION));
             JsonObject nack = ben.nack();
             assertThat(RawClient.number(nack, "code")).isEqualTo(429);
-            assertThat(nack.string("message")).isEqualTo(Reasons.outdated());
+            assertThat(nack.string("message")).isEqualTo(Reasons.outdated().sentence());
             assertThat(service.operations(id)).hasSize(3);
         }
     }

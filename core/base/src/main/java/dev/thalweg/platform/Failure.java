@@ -1,5 +1,8 @@
 package dev.thalweg.platform;
 
+import dev.thalweg.platform.internal.Reason;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Why a request to a peer, a service or a journal failed.
  *
@@ -7,8 +10,15 @@ package dev.thalweg.platform;
  * @param message          what was attempted and what went wrong, for humans
  * @param retryable        whether the same request may succeed later
  * @param retryAfterMillis the minimum delay before a retry, 0 if the peer did not specify one
+ * @param reason           the cause that the message names, or null. It is not API, and {@link #equals} ignores it
  */
-public record Failure(int code, String message, boolean retryable, double retryAfterMillis) {
+public record Failure(int code, String message, boolean retryable, double retryAfterMillis,
+        @Nullable Reason reason) {
+    /** Creates a failure without a key. */
+    public Failure(int code, String message, boolean retryable, double retryAfterMillis) {
+        this(code, message, retryable, retryAfterMillis, null);
+    }
+
     /** Creates a failure that a retry cannot resolve. */
     public static Failure permanent(int code, String message) {
         return new Failure(code, message, false, 0);
@@ -17,5 +27,32 @@ public record Failure(int code, String message, boolean retryable, double retryA
     /** Creates a failure after which a retry may succeed. */
     public static Failure temporary(int code, String message) {
         return new Failure(code, message, true, 0);
+    }
+
+    /** Not API. */
+    public static Failure permanent(int code, Reason reason) {
+        return new Failure(code, reason.sentence(), false, 0, reason);
+    }
+
+    /** Not API. */
+    public static Failure temporary(int code, Reason reason) {
+        return new Failure(code, reason.sentence(), true, 0, reason);
+    }
+
+    /** Returns the name of the elements' text for the cause, such as {@code reasonStorageFull}, or null. */
+    public @Nullable String key() {
+        String key = reason == null ? null : reason.key();
+        return key == null && code == 429 ? Reason.quotaIn(message) : key;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Failure that && code == that.code && message.equals(that.message)
+                && retryable == that.retryable && retryAfterMillis == that.retryAfterMillis;
+    }
+
+    @Override
+    public int hashCode() {
+        return message.hashCode();
     }
 }

@@ -1,6 +1,8 @@
 package dev.thalweg.container;
 
+import dev.thalweg.platform.internal.Reason;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An edit that the service has neither accepted nor rejected. The client sends it again until there is a decision, and
@@ -8,6 +10,7 @@ import java.util.List;
  */
 public final class DeferredEdit {
     private final String reason;
+    private final @Nullable String key;
     private final int attempts;
     private final List<UnsentEdit> edits;
     private final Runnable discard;
@@ -18,7 +21,13 @@ public final class DeferredEdit {
      * @param discard is run by {@link #discard}
      */
     public DeferredEdit(String reason, int attempts, List<UnsentEdit> edits, Runnable discard) {
+        this(reason, null, attempts, edits, discard);
+    }
+
+    /** Does the same with a {@link #key}. */
+    public DeferredEdit(String reason, @Nullable String key, int attempts, List<UnsentEdit> edits, Runnable discard) {
         this.reason = reason;
+        this.key = key;
         this.attempts = attempts;
         this.edits = List.copyOf(edits);
         this.discard = discard;
@@ -27,6 +36,12 @@ public final class DeferredEdit {
     /** Returns the reason that the service gave for the latest attempt. */
     public String reason() {
         return reason;
+    }
+
+    /** Returns the name of the elements' text for that reason, such as {@code reasonStorageFull}, or null. */
+    public @Nullable String key() {
+        // For 0.1.0: its deferrals have no keys.
+        return key == null ? Reason.quotaIn(reason) : key;
     }
 
     /** Returns how often the service has deferred the edit since the document was opened: at least 1. */

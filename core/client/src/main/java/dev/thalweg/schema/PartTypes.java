@@ -53,7 +53,8 @@ final class PartTypes<T> implements TypeCheck<T> {
         List<String> missing = new ArrayList<>(parts.keySet());
         missing.removeIf(present::contains);
         return missing.isEmpty() || missing.size() < parts.size() ? null
-                : Rejection.of("the document lacks the part " + String.join(", ", missing));
+                : new Rejection(Reasons.failed("the document lacks the part " + String.join(", ", missing)), null,
+                        null);
     }
 
     @Override

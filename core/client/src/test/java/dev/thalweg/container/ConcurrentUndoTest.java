@@ -482,7 +482,7 @@ class ConcurrentUndoTest {
         rig.service.advance(20_000);
         assertThat(events).anyMatch(
                 event -> event instanceof ContainerEvent.Nacked nacked
-                        && nacked.nack().message().equals(Reasons.outdated()));
+                        && nacked.nack().message().equals(Reasons.outdated().sentence()));
         assertThat(second.dirty()).isFalse();
     }
 

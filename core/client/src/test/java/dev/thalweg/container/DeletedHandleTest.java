@@ -72,7 +72,7 @@ class DeletedHandleTest {
         assertThat(returned).singleElement().satisfies(work -> {
             assertThat(text(work.document()).getText()).isEqualTo("Ask the roofer");
             assertThat(work.edits()).hasSize(2).allMatch(edit -> edit.path().equals(handle.path()));
-            assertThat(work.reason()).isEqualTo(Reasons.placeDeleted());
+            assertThat(work.reason()).isEqualTo(Reasons.placeDeleted().sentence());
             assertThat(snapshots(work.document())).isEqualTo(shown);
         });
         assertThat(description.getText()).isEqualTo("Ask the roofer");

@@ -13,6 +13,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Client;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.internal.DataTypes;
@@ -150,7 +151,7 @@ class MissingPartsTest {
     void anOpeningDoesNotWaitForAPartThatIsDeferredAgain() {
         var link = rig.service.link();
         for (int i = 0; i < 4; i++) {
-            link.refuseNext(Rejections.tryAgain("Not yet", 10));
+            link.refuseNext(Rejections.tryAgain(Reasons.busy("Not yet"), 10));
         }
         RecordedOutcome<Container> outcome = new RecordedOutcome<>();
         Container.load(rig.services(link, ContainerServices.WRITER), rig.documentId, SECOND, outcome);

@@ -19,6 +19,7 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
@@ -229,7 +230,7 @@ class RejectionTest {
     @Test
     void triesAgainWithoutALimit() {
         for (int i = 0; i < 20; i++) {
-            ada.link.refuseNext(Rejections.tryAgain("The rule has failed", 0.1));
+            ada.link.refuseNext(Rejections.tryAgain(Reasons.busy("The rule has failed"), 0.1));
         }
         edits(() -> map.set("key", ONE));
         rig.service.advance(600_000);

@@ -307,7 +307,7 @@ class ReturnedWorkTest {
         assertThat(returned).singleElement().satisfies(work -> {
             assertThat(tree(work.document())).contains("gutter", "tiles");
             assertThat(text(work.document())).isEqualTo("memo");
-            assertThat(work.edits()).extracting(UnsentEdit::reason).containsExactly(Reasons.placeDeleted());
+            assertThat(work.edits()).extracting(UnsentEdit::reason).containsExactly(Reasons.placeDeleted().sentence());
         });
     }
 

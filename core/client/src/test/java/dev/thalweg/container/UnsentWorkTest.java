@@ -17,6 +17,7 @@ import dev.thalweg.loopback.internal.LoopbackBackup;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.internal.RetryPolicy;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.schema.internal.DataTypes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -233,7 +234,7 @@ class UnsentWorkTest {
 
     @Test
     void aBlobIsUploadedSoonAfterItsTenantHasFreedSpace() {
-        device.refusedBlobs.put(3, Failure.temporary(429, "The tenant has 9 bytes; its quota is 10"));
+        device.refusedBlobs.put(3, Failure.temporary(429, Reasons.storageFull("north", 9, 10, 2)));
         Handle blob = attachOffline(3);
         first.link.restore();
         rig.service.advance(600_000);

@@ -401,7 +401,7 @@ public final class SyncSession<C> {
     private void report(Failure failure) {
         become(State.CONNECTING);
         notifyListener(() -> listener.failed(failure.retryable() ? failure
-                : new Failure(failure.code(), failure.message(), true, failure.retryAfterMillis())));
+                : new Failure(failure.code(), failure.message(), true, failure.retryAfterMillis(), failure.reason())));
     }
 
     /**

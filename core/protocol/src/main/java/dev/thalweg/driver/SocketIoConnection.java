@@ -337,7 +337,7 @@ final class SocketIoConnection implements DeltaConnection {
             seconds = Math.max(1, seconds);
         }
         return new Failure(code, where() + " refused document " + documentId + ": " + error.message(), retryable,
-                seconds * 1000);
+                seconds * 1000, error.reason());
     }
 
     private void finish(Failure failure) {

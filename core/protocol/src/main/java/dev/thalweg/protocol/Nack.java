@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
+import dev.thalweg.platform.internal.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param message           the reason for humans, with the value and the limit
  * @param retryAfterSeconds the minimum delay before reconnecting, 0 if not specified
  * @param operation         the rejected message, or null if it could not be decoded
+ * @param key               the name of the elements' text for the reason of a deferral, or null
  */
 public record Nack(
         int sequenceNumber,
@@ -25,7 +27,14 @@ public record Nack(
         Type type,
         String message,
         double retryAfterSeconds,
-        @Nullable DocumentMessage operation) {
+        @Nullable DocumentMessage operation,
+        @Nullable String key) {
+
+    /** Creates a nack without a key. */
+    public Nack(int sequenceNumber, int code, Type type, String message, double retryAfterSeconds,
+            @Nullable DocumentMessage operation) {
+        this(sequenceNumber, code, type, message, retryAfterSeconds, operation, null);
+    }
 
     /** The kinds of rejection in Fluid's protocol. */
     public enum Type {
@@ -91,28 +100,35 @@ public record Nack(
      */
     public static Nack read(JsonObject object) throws ProtocolException {
         JsonObject content = object.object("content");
-        String message = content.optionalString("message");
+        String given = content.optionalString("message");
+        String message = given == null ? "" : given;
         String type = content.optionalString("type");
         int code = content.optionalInteger("code", 0, 999, 400);
+        String key = content.optionalString("key");
+        if (key == null && code == 429) {
+            // For 0.1.0: it sends only the sentences of the two deferrals on which a client acts.
+            key = message.contains("brought back") ? Reason.CONCURRENT
+                    : message.contains("lacks the bytes") ? Reason.MISSING_BYTES : null;
+        }
         DocumentMessage operation = code == 403 && object.get("operation") instanceof JsonObject sent
                 ? new DocumentMessage(sent.optionalInteger("clientSequenceNumber", -1, Integer.MAX_VALUE, -1), -1,
                         MessageType.OP, null,
                         sent.get("metadata") instanceof JsonObject labels ? RawJson.of(labels) : null, null)
                 : null;
         return new Nack(object.optionalInteger("sequenceNumber", -1, Integer.MAX_VALUE, -1), code,
-                Type.of(type == null ? "" : type),
-                message == null ? "" : message,
+                Type.of(type == null ? "" : type), message,
                 content.has("retryAfter") && content.get("retryAfter") != JsonNull.NULL
                         ? content.number("retryAfter")
                         : 0,
-                operation);
+                operation, key);
     }
 
     /** Writes the JSON form. */
     public void write(JsonWriter writer) {
         JsonObject content = JsonObject.builder().put("code", code).put("type", type.wireName())
                 .put("message", message)
-                .putIfPresent("retryAfter", retryAfterSeconds > 0 ? JsonValue.of(retryAfterSeconds) : null).build();
+                .putIfPresent("retryAfter", retryAfterSeconds > 0 ? JsonValue.of(retryAfterSeconds) : null)
+                .putIfPresent("key", key).build();
         writer.beginObject().name("content").value(content).name("operation");
         if (operation == null) {
             writer.value(JsonNull.NULL);

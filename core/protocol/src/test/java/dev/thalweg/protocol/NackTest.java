@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejections;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +48,7 @@ class NackTest {
         assertThat(Nack.read(Wire.object(Wire.written(rejection::write)))).isEqualTo(rejection);
         assertThat(Rejections.reason(rejection)).isEqualTo("Only approvers");
         assertThat(Rejections.reason(Nack.invalidScope("Missing scope doc:write", operation))).isNull();
-        assertThat(Rejections.reason(Rejections.tryAgain("The rule has failed", 1))).isNull();
+        assertThat(Rejections.reason(Rejections.tryAgain(Reasons.busy("The rule has failed"), 1))).isNull();
     }
 
     @Test

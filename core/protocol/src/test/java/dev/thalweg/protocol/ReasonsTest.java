@@ -8,7 +8,9 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
+import dev.thalweg.protocol.internal.ConnectError;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.Rejections;
@@ -27,25 +29,26 @@ class ReasonsTest {
     @Test
     void eachMethodReturnsItsExamples() throws Exception {
         for (Method method : Reasons.class.getDeclaredMethods()) {
-            if (Modifier.isPublic(method.getModifiers()) && method.getReturnType() != boolean.class) {
+            if (Modifier.isPublic(method.getModifiers())) {
                 for (JsonObject example : examples("method", method.getName())) {
                     List<JsonValue> given = example.get("arguments") instanceof JsonArray array ? array.values()
                             : List.of();
                     Object result = method.invoke(null, given.stream().map(ReasonsTest::argument).toArray());
                     assertThat(result instanceof Reason reason ? reason.sentence() : result)
                             .isEqualTo(example.string("reason"));
+                    assertThat(result instanceof Reason reason ? reason.key() : null)
+                            .isEqualTo(example.optionalString("key"));
                 }
             }
         }
     }
 
     @Test
-    void eachForbiddenTokenHasItsExample() throws Exception {
+    void eachProblemOfATokenHasItsExample() throws Exception {
         for (TokenProblem problem : TokenProblem.values()) {
-            if (problem.status() == 403) {
-                assertThat(problem.message("doc:write"))
-                        .isEqualTo(examples("tokenProblem", problem.name()).getFirst().string("reason"));
-            }
+            JsonObject example = examples("tokenProblem", problem.name()).getFirst();
+            assertThat(problem.reason("doc:write"))
+                    .isEqualTo(Reason.of(example.string("reason"), example.string("key")));
         }
     }
 
@@ -60,9 +63,44 @@ class ReasonsTest {
     }
 
     @Test
-    void recognizesOnlyTheQuotaOfBytes() {
-        assertThat(Reasons.isStorageFull(Reasons.storageFull("north", 9, 10, 2))).isTrue();
-        assertThat(Reasons.isStorageFull(Reasons.documentsFull("north", 9, 9))).isFalse();
+    void aDeferralAndARefusedConnectionKeepTheirKeys() throws Exception {
+        Nack deferral = Rejections.tryAgain(Reasons.checkFailed(), 1);
+        ConnectError refusal = new ConnectError(403, "Reworded", 0, "reasonNoAccess");
+
+        assertThat(Nack.read(Wire.object(Wire.written(deferral::write))).key()).isEqualTo("reasonBusy");
+        assertThat(ConnectError.read(refusal.toJson())).isEqualTo(refusal);
+    }
+
+    @Test
+    void theRefusalsOf010GetTheKeysOnWhichClientsAct() throws Exception {
+        for (Reason reason : List.of(Reasons.outdated(), Reasons.missingBytes())) {
+            JsonObject content = JsonObject.builder().put("code", 429).put("message", reason.sentence()).build();
+
+            assertThat(Nack.read(JsonObject.of("content", content)).key()).isEqualTo(reason.key());
+        }
+        for (Reason reason : List.of(Reasons.storageFull("north", 9, 10, 2), Reasons.documentsFull("north", 9, 9),
+                Reasons.tooManyConnections(2))) {
+            assertThat(Failure.temporary(429, "POST /blobs gave 429: " + reason.sentence()).key())
+                    .isEqualTo(reason.key());
+            assertThat(Failure.permanent(403, reason.sentence()).key()).isNull();
+        }
+    }
+
+    @Test
+    void theTextOfARuleGetsNoKeyWhateverItSays() throws Exception {
+        Rejection sent = Rejection.of(Reasons.outdated().sentence());
+        Nack received = Nack.read(Wire.object(Wire.written(Rejections.rejected(sent, 7)::write)));
+
+        assertThat(received.key()).isNull();
+        assertThat(Rejections.read(received)).isEqualTo(sent);
+        assertThat(sent.labels().size()).isZero();
+    }
+
+    @Test
+    void aRejectionOf010WithoutAKeyIsUnlabelled() {
+        Nack nack = new Nack(-1, 403, Nack.Type.BAD_REQUEST, "Edit rejected: No", 0, null);
+
+        assertThat(Objects.requireNonNull(Rejections.read(nack)).labels().toJson()).isEqualTo("{\"unlabelled\":true}");
     }
 
     private static List<JsonObject> examples(String member, String name) throws Exception {

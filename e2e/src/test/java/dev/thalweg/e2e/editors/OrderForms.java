@@ -15,12 +15,14 @@ import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.jvm.TypeScriptSchema;
 import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.TreeTypes;
+import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentObjects;
@@ -55,6 +57,8 @@ abstract class OrderForms {
     static final String TOO_MUCH = "At most <b>5000</b>";
     /** A title on which the rule fails, so that the service defers the edit. */
     static final String UNDECIDED = "Undecided";
+    /** The rule rejects a value that begins with this, and has the rest as its text. */
+    static final String ECHO = "Reject with: ";
     /** An article for which the rule rejects the count, and names its row by the index. */
     static final String SOLD_OUT = "anvil";
     /** The reason for a title such as "To Bonn" with another city, or "By CARD" with another payment. */
@@ -139,6 +143,9 @@ abstract class OrderForms {
         if (edit.changes().stream().anyMatch(change -> String.valueOf(change.after()).contains("#"))) {
             edit.reject("No number signs");
         }
+        edit.changes().stream().map(Change::after).filter(JsonString.class::isInstance)
+                .map(value -> ((JsonString) value).value()).filter(value -> value.startsWith(ECHO))
+                .forEach(value -> edit.reject(value.substring(ECHO.length())));
         List<Line> lines = edit.after().order().root().value().lines();
         IntStream.range(0, lines.size()).filter(index -> lines.get(index).article().equals(SOLD_OUT))
                 .forEach(index -> edit.reject("lines." + index + ".count", "Sold out"));

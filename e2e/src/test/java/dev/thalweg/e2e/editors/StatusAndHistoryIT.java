@@ -15,10 +15,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The elements {@code thalweg-status}, {@code thalweg-people} and {@code thalweg-history}. */
 @Tag("interop")
@@ -275,6 +278,26 @@ class StatusAndHistoryIT extends OrderForms {
             assertThat(state).containsText(role.getLast());
             assertThat(notice).hasCount(0);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", STORE})
+    void showsTheTextOfARuleAsItIsAlsoAfterAReload(String store) {
+        String[] texts = {"Amount cannot be changed here", "The document is locked"};
+        // Only then does a page translate the reasons of links.
+        String inGerman = "window[Symbol.for('thalweg.language')] = true; document.documentElement.lang = 'de'";
+        visit(WRITER, store);
+        run(inGerman);
+        for (String text : texts) {
+            run("ada.extras.set('" + text + "', '" + ECHO + text + "'); await ada.container.synced().catch(() => {})");
+        }
+        String[] shown = Stream.of(texts).map(text -> "nicht gespeichert" + text).toArray(String[]::new);
+        assertThat(notice).containsText(shown);
+        run(store.isEmpty() ? "" : "await ada.container.stored()");
+        page.reload();
+        assertThat(notice).hasCount(2);
+        run(inGerman);
+        assertThat(notice).containsText(shown);
     }
 
     @Test

@@ -316,7 +316,7 @@ class ReplicaRandomIT {
         @Override
         public void deferred(DocumentKey document, String reason) {
             // A replica that was loaded again asks clients to rebase what is concurrent to its summary.
-            if (!reason.equals(Reasons.outdated())) {
+            if (!reason.equals(Reasons.outdated().sentence())) {
                 refusals.add(reason);
             }
         }

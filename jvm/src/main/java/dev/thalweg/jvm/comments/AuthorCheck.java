@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.Quotation.Range;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Edit;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides about one edit for {@link Comments#rule}. It reads the document only for a new comment or a lone anchor. */
 final class AuthorCheck {
-    private static final String MALFORMED = Reasons.malformedComments();
+    private static final Reason MALFORMED = Reasons.malformedComments();
 
     private final Edit<Comments> edit;
     private final String part;
@@ -36,12 +37,12 @@ final class AuthorCheck {
 
     /** Returns why the edit must be rejected, or null. */
     @Nullable
-    String reason() {
+    Reason reason() {
         for (Change change : edit.changes()) {
             if (!change.part().equals(part)) {
                 continue;
             }
-            String reason = check(change);
+            Reason reason = check(change);
             reason = reason == null ? excess(change) : reason;
             if (reason != null) {
                 return reason;
@@ -50,7 +51,7 @@ final class AuthorCheck {
         return null;
     }
 
-    private @Nullable String check(Change change) {
+    private @Nullable Reason check(Change change) {
         List<String> path = change.path();
         return switch (change.kind()) {
             case SCHEMA -> path.isEmpty() ? null : MALFORMED;
@@ -62,7 +63,7 @@ final class AuthorCheck {
     }
 
     /* A thread that exceeds the limits can be continued, because a moderator or an earlier release has accepted it. */
-    private @Nullable String excess(Change change) {
+    private @Nullable Reason excess(Change change) {
         if (change.kind() == Change.Kind.SCHEMA || !(change.after() instanceof JsonObject after)
                 || change.kind() == Change.Kind.INTERVAL && change.listsContent() && !edit.creates()) {
             return null;
@@ -71,12 +72,12 @@ final class AuthorCheck {
         JsonObject before = object(change.before());
         StoredComment comment = StoredComment.read(key, after);
         if (comment != null) {
-            String reason = CommentLimits.thread(comment);
+            Reason reason = CommentLimits.thread(comment);
             return reason != null && Stream.concat(Stream.ofNullable(StoredComment.read(key, before)),
                     unchanged(comment.thread())).noneMatch(other -> isSame(other.quotation(), comment.quotation()))
                             ? reason : CommentLimits.comment(comment.comment().id(), before, after);
         }
-        String reason = CommentLimits.threadId(key);
+        Reason reason = CommentLimits.threadId(key);
         if (reason != null && before.size() == 0 && thread(key).isEmpty()) {
             return reason;
         }
@@ -89,12 +90,12 @@ final class AuthorCheck {
         return value instanceof JsonObject json ? json : JsonObject.EMPTY;
     }
 
-    private @Nullable String resolution(@Nullable JsonValue value) {
+    private @Nullable Reason resolution(@Nullable JsonValue value) {
         CommentThread.Resolution resolution = StoredComment.resolution(value);
         return value == null ? null : resolution == null ? MALFORMED : otherName(resolution.author());
     }
 
-    private @Nullable String comment(String key, Change change) {
+    private @Nullable Reason comment(String key, Change change) {
         StoredComment before = StoredComment.read(key, change.before());
         StoredComment after = StoredComment.read(key, change.after());
         if (before != null && !isOwn(before.comment().author())) {
@@ -104,7 +105,7 @@ final class AuthorCheck {
             return change.after() == null ? null : MALFORMED;
         }
         // The name in the token may have changed since the comment was written.
-        String reason = before != null && before.comment().author().equals(after.comment().author()) ? null
+        Reason reason = before != null && before.comment().author().equals(after.comment().author()) ? null
                 : otherName(after.comment().author());
         if (reason == null) {
             reason = StoredComment.invalidBody(after.comment().body());
@@ -126,7 +127,7 @@ final class AuthorCheck {
         return one.text().equals(other.text()) && one.quote().equals(other.quote());
     }
 
-    private @Nullable String anchor(Change change) {
+    private @Nullable Reason anchor(Change change) {
         // An editor's undo or paste can take the words anywhere, and so can deleting and typing them.
         if (change.after() != null && editedTexts().contains(change.structure())) {
             return null;
@@ -153,7 +154,7 @@ final class AuthorCheck {
                         ? quotation.anchored(text, (int) first.value(), (int) last.value()) : null;
     }
 
-    private @Nullable String otherName(Author author) {
+    private @Nullable Reason otherName(Author author) {
         String name = edit.user().get("name") instanceof JsonString own ? own.value() : edit.userId();
         if (isOwn(author) && (author.name().equals(name) || author.name().equals(author.id()))) {
             return null;

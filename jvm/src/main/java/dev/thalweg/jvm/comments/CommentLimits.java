@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import java.util.List;
 import java.util.Objects;
@@ -29,12 +30,12 @@ final class CommentLimits {
     private CommentLimits() {}
 
     /** Checks the id, which the comments, the resolution and the anchor of a thread repeat. */
-    static @Nullable String threadId(String id) {
+    static @Nullable Reason threadId(String id) {
         return length("the id of a thread", id.length(), MAX_THREAD_ID);
     }
 
     /** Checks what a reply copies from its thread. */
-    static @Nullable String thread(StoredComment comment) {
+    static @Nullable Reason thread(StoredComment comment) {
         return first(threadId(comment.thread()),
                 length("a quotation", comment.quotation().quote().length(), Quotation.MAX_QUOTE),
                 length("the path of a thread's text or target", comment.quotation().text().path().length(), MAX_PATH));
@@ -45,24 +46,24 @@ final class CommentLimits {
      *
      * @param before empty for a new comment
      */
-    static @Nullable String comment(String id, JsonObject before, JsonObject after) {
+    static @Nullable Reason comment(String id, JsonObject before, JsonObject after) {
         return first(before.size() > 0 ? null : length("the id of a comment", id.length(), MAX_ID),
                 time("created", before, after), time("edited", before, after),
                 mentions(before.get("mentions"), after.get("mentions")),
                 others("a comment", otherLength(before), otherLength(after)));
     }
 
-    static @Nullable String resolution(JsonObject value) {
+    static @Nullable Reason resolution(JsonObject value) {
         return first(time("time", JsonObject.EMPTY, value),
                 others("a resolution", 0, lengthWithout(Set.of("author", "name", "time"), value)));
     }
 
     /** Checks the properties of an interval. */
-    static @Nullable String anchor(JsonObject before, JsonObject after) {
+    static @Nullable Reason anchor(JsonObject before, JsonObject after) {
         return others("an anchor", lengthWithout(Set.of(), before), lengthWithout(Set.of(), after));
     }
 
-    private static @Nullable String mentions(@Nullable JsonValue before, @Nullable JsonValue after) {
+    private static @Nullable Reason mentions(@Nullable JsonValue before, @Nullable JsonValue after) {
         if (after == null || after.equals(before)) {
             return null;
         }
@@ -71,7 +72,7 @@ final class CommentLimits {
         }
         List<Author> added = Mentions.read(after);
         if (!(after instanceof JsonArray array) || array.size() != added.size()) {
-            return "the mentions of a comment must be an array of users with the strings id and name";
+            return Reasons.failed("the mentions of a comment must be an array of users with the strings id and name");
         }
         Mentions.read(before).forEach(added::remove);
         return added.stream().map(user -> first(length("the id of a mentioned user", user.id().length(), MAX_ID),
@@ -97,22 +98,24 @@ final class CommentLimits {
         return length;
     }
 
-    private static @Nullable String others(String owner, int before, int after) {
+    private static @Nullable Reason others(String owner, int before, int after) {
         return after <= before ? null : length("the further data of " + owner, after, MAX_OTHER);
     }
 
-    private static @Nullable String time(String member, JsonObject before, JsonObject after) {
+    private static @Nullable Reason time(String member, JsonObject before, JsonObject after) {
         return after.get(member) instanceof JsonNumber time && Math.abs(time.value()) > MAX_TIME
                 && !time.equals(before.get(member))
-                        ? "the member " + member + " is " + time.toJson() + ", the limit of times is 8.64e15" : null;
+                        ? Reasons.failed(
+                                "the member " + member + " is " + time.toJson() + ", the limit of times is 8.64e15")
+                        : null;
     }
 
-    private static @Nullable String length(String what, int length, int limit) {
-        return length > limit ? what + " has " + length + " characters, the limit is " + limit : null;
+    private static @Nullable Reason length(String what, int length, int limit) {
+        return length > limit ? Reasons.tooLarge(what + " has " + length + " characters, the limit is " + limit) : null;
     }
 
-    private static @Nullable String first(@Nullable String... reasons) {
-        for (String reason : reasons) {
+    private static @Nullable Reason first(@Nullable Reason... reasons) {
+        for (Reason reason : reasons) {
             if (reason != null) {
                 return reason;
             }

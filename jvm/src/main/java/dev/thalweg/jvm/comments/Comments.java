@@ -16,6 +16,7 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.Quotation.Range;
 import dev.thalweg.jvm.comments.internal.ImportedThread;
 import dev.thalweg.jvm.comments.internal.ThreadContent;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
@@ -121,9 +122,9 @@ public final class Comments {
         Objects.requireNonNull(moderators, "moderators");
         var type = DocumentType.of(parts -> in(parts, part)).release(Rules.EVERY_RELEASE);
         return EditRule.of(type, documents, edit -> {
-            String reason = new AuthorCheck(edit, part).reason();
+            Reason reason = new AuthorCheck(edit, part).reason();
             if (reason != null && !moderators.test(edit)) {
-                edit.reject(reason);
+                Rules.reject(edit, reason);
             }
         });
     }
@@ -219,9 +220,9 @@ public final class Comments {
     }
 
     private String propose(Target target, String quote, Author author, String body, JsonObject proposal) {
-        String reason = Proposals.invalid(target, proposal);
+        Reason reason = Proposals.invalid(target, proposal);
         if (reason != null) {
-            throw new IllegalArgumentException(reason);
+            throw new IllegalArgumentException(reason.sentence());
         }
         StoredComment first = comment(newId(), author, body, 0, quotation(target, quote), List.of());
         store(first, first.toJson().with(Proposals.MEMBER, proposal));
@@ -536,9 +537,9 @@ public final class Comments {
     }
 
     private static void requireBody(String body) {
-        String reason = StoredComment.invalidBody(body);
+        Reason reason = StoredComment.invalidBody(body);
         if (reason != null) {
-            throw new IllegalArgumentException(reason);
+            throw new IllegalArgumentException(reason.sentence());
         }
     }
 

@@ -71,7 +71,7 @@ final class Mentions {
     static @Nullable JsonValue toJson(String body, List<Author> users) {
         List<Author> mentioned = in(body, users);
         if (mentioned.size() > MAX) {
-            throw new IllegalArgumentException(Reasons.tooManyMentions(mentioned.size(), MAX));
+            throw new IllegalArgumentException(Reasons.tooManyMentions(mentioned.size(), MAX).sentence());
         }
         return mentioned.isEmpty() ? null : new JsonArray(mentioned.stream().<JsonValue>map(
                 user -> JsonObject.of("id", JsonValue.of(user.id()), "name", JsonValue.of(user.name()))).toList());

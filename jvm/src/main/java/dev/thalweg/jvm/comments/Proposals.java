@@ -3,6 +3,8 @@ package dev.thalweg.jvm.comments;
 import dev.thalweg.container.internal.EncodedHandles;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.internal.Reason;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -26,21 +28,22 @@ final class Proposals {
      *
      * @param target null for a thread on words
      */
-    static @Nullable String invalid(@Nullable Target target, JsonValue proposal) {
+    static @Nullable Reason invalid(@Nullable Target target, JsonValue proposal) {
         if (target == null || target.equals(Target.DOCUMENT)) {
-            return "only a thread on a field can propose a value";
+            return Reasons.failed("only a thread on a field can propose a value");
         }
         if (!(proposal instanceof JsonObject json && json.has("from") && json.has("to"))) {
-            return "a proposal must have the members from and to";
+            return Reasons.failed("a proposal must have the members from and to");
         }
         int length = json.toJson().length();
         // A handle would give commenters the right to edit what it refers to.
-        return length > MAX_LENGTH ? "a proposal has " + length + " characters, the limit is " + MAX_LENGTH
-                : EncodedHandles.in(json).isEmpty() ? null : "a proposal must not contain handles";
+        return length > MAX_LENGTH
+                ? Reasons.tooLarge("a proposal has " + length + " characters, the limit is " + MAX_LENGTH)
+                : EncodedHandles.in(json).isEmpty() ? null : Reasons.failed("a proposal must not contain handles");
     }
 
     /** Returns why the rule rejects a written comment because of its proposal, or null. */
-    static @Nullable String check(StoredComment comment, @Nullable JsonValue before, @Nullable JsonValue after) {
+    static @Nullable Reason check(StoredComment comment, @Nullable JsonValue before, @Nullable JsonValue after) {
         JsonValue proposal = member(after);
         StoredComment earlier = StoredComment.read(comment.key(), before);
         if (earlier == null) {
@@ -49,7 +52,7 @@ final class Proposals {
         // Otherwise a person could apply another value than the one that they have read, or that replies agree with.
         boolean same = Objects.equals(proposal, member(before))
                 && (proposal == null || earlier.quotation().text().equals(comment.quotation().text()));
-        return same ? null : "a proposal cannot be changed; start another thread";
+        return same ? null : Reasons.failed("a proposal cannot be changed; start another thread");
     }
 
     private static @Nullable JsonValue member(@Nullable JsonValue comment) {

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import java.time.Instant;
 import java.util.Comparator;
@@ -70,8 +71,8 @@ record StoredComment(String thread, Comment comment, double order, Quotation quo
     }
 
     /** Returns why a text cannot be the body of a comment, or null if it can. */
-    static @Nullable String invalidBody(String body) {
-        return body.isBlank() ? "a comment must not be blank"
+    static @Nullable Reason invalidBody(String body) {
+        return body.isBlank() ? Reasons.failed("a comment must not be blank")
                 : body.length() > MAX_BODY ? Reasons.commentTooLong(body.length(), MAX_BODY) : null;
     }
 

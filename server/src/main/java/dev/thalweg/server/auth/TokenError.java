@@ -65,7 +65,8 @@ public sealed interface TokenError {
             // Fluid's clients use this tenant in their mode "local", whose users do not know that there are tenants.
             case UnknownTenant(String tenantId) when tenantId.equals("local") -> new Access.Denied(
                     TokenProblem.UNKNOWN_TENANT.status(), TokenProblem.UNKNOWN_TENANT.message()
-                            + " local: start the service with --tenant local:KEY, where KEY signs the tokens");
+                            + " local: start the service with --tenant local:KEY, where KEY signs the tokens",
+                    TokenProblem.UNKNOWN_TENANT.key());
             case UnknownTenant(String tenantId) -> denied(TokenProblem.UNKNOWN_TENANT, tenantId);
             case BadSignature(String tenantId) -> denied(TokenProblem.BAD_SIGNATURE, tenantId);
             case Expired(double expires) -> denied(TokenProblem.EXPIRED, "");
@@ -78,6 +79,6 @@ public sealed interface TokenError {
     }
 
     private static Access.Denied denied(TokenProblem problem, String detail) {
-        return new Access.Denied(problem.status(), problem.message(detail));
+        return new Access.Denied(problem.status(), problem.message(detail), problem.key());
     }
 }

@@ -29,7 +29,9 @@ class CompactTokenTest {
                     TestTokens.sign("HS512", CLAIMS, key), TestTokens.sign("none", CLAIMS, key),
                     TestTokens.sign("none", CLAIMS, key) + "AAAA")) {
                 assertThat(rules.verify(token)).as(token).isInstanceOfSatisfying(TokenRules.Rejected.class,
-                        rejected -> assertThat(new Access.Denied(rejected.problem().status(), rejected.message()))
+                        rejected -> assertThat(
+                                new Access.Denied(rejected.problem().status(), rejected.reason().sentence(),
+                                        rejected.reason().key()))
                                 .as(token).isEqualTo(check.forAny(token)));
             }
         }

@@ -16,6 +16,7 @@ import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.SequencedMessage;
@@ -93,7 +94,8 @@ public final class MemoryLink implements ServiceFactory {
                 } else {
                     JsonObject failure = object(json);
                     outcome.failed(new Failure((int) failure.number("code"), failure.string("message"),
-                            failure.optionalBool("retryable", false), 0));
+                            failure.optionalBool("retryable", false), 0,
+                            Reason.read(failure.string("message"), failure)));
                 }
             } catch (ProtocolException e) {
                 outcome.failed(Failure.permanent(0, String.valueOf(e.getMessage())));

@@ -18,6 +18,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
@@ -185,8 +186,10 @@ final class MemoryServer {
 
         void fail(Failure failure) {
             pending.remove(this);
-            reply.receive(false, JsonObject.builder().put("code", failure.code()).put("message", failure.message())
-                    .put("retryable", failure.retryable()).build().toJson());
+            JsonObject json = JsonObject.builder().put("code", failure.code()).put("message", failure.message())
+                    .put("retryable", failure.retryable()).build();
+            Reason reason = failure.reason();
+            reply.receive(false, (reason == null ? json : reason.write(json)).toJson());
         }
     }
 

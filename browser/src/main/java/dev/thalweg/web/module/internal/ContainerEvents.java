@@ -40,8 +40,8 @@ final class ContainerEvents {
             case ContainerEvent.ConnectionChanged changed -> Plain.event("connectionStateChanged")
                     .put("state", state(changed.state())).put("clientId", changed.clientId())
                     .put("reason", changed.reason()).build();
-            case ContainerEvent.ReconnectScheduled scheduled -> failure("reconnectScheduled", scheduled.reason())
-                    .put("delayMillis", scheduled.delayMillis()).build();
+            case ContainerEvent.ReconnectScheduled scheduled -> failure(
+                    Plain.event("reconnectScheduled").put("delayMillis", scheduled.delayMillis()), scheduled.reason());
             case ContainerEvent.Sequenced sequenced -> op(sequenced.message()).put("local", sequenced.local()).build();
             case ContainerEvent.Dirty dirty -> Plain.event("dirty").build();
             case ContainerEvent.Saved saved -> Plain.event("saved").build();
@@ -69,7 +69,7 @@ final class ContainerEvents {
             case ContainerEvent.SummaryAcknowledged acknowledged -> Plain.event("summaryAcknowledged")
                     .put("handle", acknowledged.handle()).put("sequenceNumber", acknowledged.sequenceNumber()).build();
             case ContainerEvent.ListenerFailed failed -> Plain.event("listenerFailed").build();
-            case ContainerEvent.Closed closed -> failure("closed", closed.failure()).build();
+            case ContainerEvent.Closed closed -> failure(Plain.event("closed"), closed.failure());
         };
     }
 
@@ -116,7 +116,7 @@ final class ContainerEvents {
                 .put("interactive", client.interactive());
     }
 
-    private static Plain failure(String event, Failure failure) {
-        return Plain.event(event).put("status", failure.code()).put("reason", failure.message());
+    private static JsonObject failure(Plain event, Failure failure) {
+        return Errors.labelled(event.put("status", failure.code()).put("reason", failure.message()), failure);
     }
 }

@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.replication.internal.StoreUser;
@@ -68,9 +69,10 @@ public final class DocumentUser implements TokenProvider, StoreUser {
                 if (accepts(request, key, token)) {
                     outcome.succeeded(token);
                 } else {
-                    // Pages recognize the reason at the end. The option has no effect on userId.
+                    // The option has no effect on userId.
                     String hint = client.required == null ? HINT : "";
-                    outcome.failed(Failure.permanent(UNAUTHORIZED, hint + Reasons.otherUser()));
+                    Reason reason = Reasons.otherUser();
+                    outcome.failed(new Failure(UNAUTHORIZED, hint + reason.sentence(), false, 0, reason));
                 }
             }));
         }));

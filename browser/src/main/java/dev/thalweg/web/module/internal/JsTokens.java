@@ -4,6 +4,7 @@ import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.Plain;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,8 @@ public final class JsTokens implements TokenProvider {
 
     @JSFunctor
     private interface Rejected extends JSObject {
-        void accept(int status, String message, boolean retryable, double afterMillis, @Nullable String userId);
+        void accept(int status, String message, boolean retryable, double afterMillis, @Nullable String userId,
+                @Nullable String key);
     }
 
     @Override
@@ -67,30 +69,38 @@ public final class JsTokens implements TokenProvider {
             if (text != null) {
                 outcome.succeeded(text);
             }
-        }, (status, message, retryable, after, userId) -> {
+        }, (status, message, retryable, after, userId, key) -> {
             refusedUser = userId;
-            outcome.failed(new Failure(status, "tokenProvider: " + message, retryable, after));
+            outcome.failed(new Failure(status, "tokenProvider: " + message, retryable, after,
+                    key == null ? null : Reason.of(message, key)));
         });
     }
 
     /*
      * The callbacks run outside of the promise: it would report an exception of theirs as a rejection of the provider.
-     * Errors have the members of Fluid's errors, or those of a ThalwegError.
+     * Errors have the members of Fluid's errors, or those of a ThalwegError. The starter of 0.1.0 has no keys, and an
+     * application's own provider passes on only its sentence.
      */
     @JSBody(params = {"provider", "request", "resolved", "rejected"}, script = """
             new Promise(function(resolve) { resolve(provider.fetchToken(request)); }).then(
               function(token) { setTimeout(function() { resolved(token); }, 0); },
               function(thrown) {
                 var e = Object(thrown), retryable = true, status = 0, after = 0, message = typeof thrown, user = null;
+                var key = null;
                 try {
                   retryable = e.canRetry !== false && e.retryable !== false;
                   status = (e.statusCode | 0) || (e.status | 0);
                   after = e.retryAfterSeconds * 1000 || +e.retryAfterMillis;
                   message = String(e.message || thrown);
                   if (typeof e.userId === 'string') user = e.userId;
+                  if (typeof e.key === 'string') key = e.key;
                 } catch (unreadable) {}
+                status = status || (retryable ? 0 : 403);
+                key = key || (/organization is suspended$/.test(message) ? 'reasonSuspended'
+                  : /^This record /.test(message) ? (/deleted$/.test(message) ? 'linkRecordMissing' : 'linkUnreadable')
+                  : status === 403 || status === 404 && !retryable ? 'reasonNoAccess' : null);
                 setTimeout(function() {
-                  rejected(status || (retryable ? 0 : 403), message, retryable, after > 0 && isFinite(after) ? after : 0, user);
+                  rejected(status, message, retryable, after > 0 && isFinite(after) ? after : 0, user, key);
                 }, 0);
               });""")
     private static native void fetch(JSObject provider, JSObject request, Resolved resolved, Rejected rejected);

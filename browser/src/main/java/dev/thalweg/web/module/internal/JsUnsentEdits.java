@@ -55,7 +55,7 @@ final class JsUnsentEdits {
             if (edit == null) {
                 tellNone(checked);
             } else {
-                tellDeferred(checked, edit.reason(), edit.attempts(), JsStore.edits(edit.edits()),
+                tellDeferred(checked, edit.reason(), edit.key(), edit.attempts(), JsStore.edits(edit.edits()),
                         JsListeners.function(edit::discard));
             }
         }));
@@ -72,10 +72,10 @@ final class JsUnsentEdits {
     @JSBody(params = "listener", script = "listener(undefined);")
     private static native void tellNone(JSObject listener);
 
-    @JSBody(params = {"listener", "reason", "attempts", "edits", "discard"}, script = """
-            listener({reason: reason, attempts: attempts, edits: edits, discard: discard});""")
-    private static native void tellDeferred(JSObject listener, String reason, int attempts, JSObject edits,
-            JSObject discard);
+    @JSBody(params = {"listener", "reason", "key", "attempts", "edits", "discard"}, script = """
+            listener({reason: reason, key: key || undefined, attempts: attempts, edits: edits, discard: discard});""")
+    private static native void tellDeferred(JSObject listener, String reason, @Nullable String key, int attempts,
+            JSObject edits, JSObject discard);
 
     /** Returns whether edits wait for the listener, and the application has not received them in another way. */
     boolean isUntold() {

@@ -7,13 +7,14 @@ import dev.thalweg.platform.Outcome;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the uploads of a document that have not ended. */
 public final class RunningUploads {
     /** Receive each new result of {@link #any}. */
     final Listeners<Boolean> listeners = new Listeners<>();
-    /** Why an upload has failed since the last one began, or an empty text. */
-    public String refusal = "";
+    /** Why an upload has failed since the last one began, or null. */
+    public @Nullable Failure refusal;
     private final Set<Outcome<Handle>> running = new HashSet<>();
     private boolean reported;
 
@@ -23,7 +24,7 @@ public final class RunningUploads {
 
     void run(Consumer<Outcome<Handle>> upload, Outcome<Handle> outcome) {
         running.add(outcome);
-        refusal = "";
+        refusal = null;
         try {
             upload.accept(new Outcome<>() {
                 @Override
@@ -34,7 +35,7 @@ public final class RunningUploads {
 
                 @Override
                 public void failed(Failure failure) {
-                    refusal = failure.message();
+                    refusal = failure;
                     outcome.failed(failure);
                     ended(outcome);
                 }

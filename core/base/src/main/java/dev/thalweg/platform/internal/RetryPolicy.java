@@ -65,8 +65,12 @@ public final class RetryPolicy {
         boolean retryable = !own || !isPermanent(status);
         double seconds = response.retryAfterSeconds();
         String message = response.body();
+        Reason reason = null;
         if (error != null) {
-            message = error.get("message") instanceof JsonString text ? text.value() : message;
+            if (error.get("message") instanceof JsonString text) {
+                message = text.value();
+                reason = Reason.read(message, error);
+            }
             retryable = own && error.get("canRetry") instanceof JsonBoolean stated ? stated.value() : retryable;
             if (seconds <= 0 && error.get("retryAfter") instanceof JsonNumber stated) {
                 seconds = stated.value();
@@ -74,7 +78,7 @@ public final class RetryPolicy {
         }
         String shown = message.length() <= SHOWN ? message : message.substring(0, SHOWN) + "…";
         return new Failure(status, request + " gave " + status + (shown.isEmpty() ? "" : ": " + shown), retryable,
-                seconds > 0 ? seconds * 1000 : 0);
+                seconds > 0 ? seconds * 1000 : 0, reason);
     }
 
     /**
@@ -108,7 +112,7 @@ public final class RetryPolicy {
         boolean refused = !ofProvider.retryable() && (status == UNAUTHORIZED || status == FORBIDDEN);
         String cause = !refused ? "there is no token: " : status == FORBIDDEN ? "no access: " : "no login: ";
         return new Failure(refused ? status : 0, cause + ofProvider.message(), !refused,
-                ofProvider.retryAfterMillis());
+                ofProvider.retryAfterMillis(), ofProvider.reason());
     }
 
     /** Returns the body as an object, or null if it is not a JSON object. */

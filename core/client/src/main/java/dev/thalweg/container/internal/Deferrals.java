@@ -3,6 +3,7 @@ package dev.thalweg.container.internal;
 import dev.thalweg.container.DeferredEdit;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.work.UnsentEdits;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class Deferrals {
     }
 
     /** Called when a nack that says "try again" has ended the connection. */
-    void deferred(String text) {
+    void deferred(Reason cause) {
         PendingBatch first = oldest();
         if (first == null || first.clientId() == null || container.disposed()) {
             return;
@@ -40,7 +41,7 @@ final class Deferrals {
             discarding = false;
         }
         attempts++;
-        reason = text;
+        reason = cause.sentence();
         if (first.parts.size() > 1) {
             // Only one of them may be the cause. They stay joined at first, because the cause may be the rate of messages.
             if (attempts >= DeferredEdits.PERSISTENT) {
@@ -51,10 +52,11 @@ final class Deferrals {
         List<UnsentEdit> edits = new ArrayList<>();
         for (PendingOp operation : first.operations) {
             if (!operation.automatic()) {
-                edits.add(UnsentEdits.of(operation, Rejection.of(text)));
+                edits.add(UnsentEdits.of(operation, new Rejection(cause, null, null)));
             }
         }
-        tell(new DeferredEdit(text, attempts, edits, () -> container.services.timers().schedule(0, () -> discard(id))));
+        tell(new DeferredEdit(reason, cause.key(), attempts, edits,
+                () -> container.services.timers().schedule(0, () -> discard(id))));
         hurry();
     }
 
@@ -81,7 +83,7 @@ final class Deferrals {
             return false;
         }
         discarding = false;
-        Withdrawing.run(container, new Rejection(reason, null, "discarded"));
+        Withdrawing.run(container, new Rejection(Reason.of(reason, "reasonDiscarded"), null, "discarded"));
         return true;
     }
 

@@ -8,6 +8,7 @@ import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.sequence.internal.Survivors;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.internal.Reasons;
 import java.util.HashSet;
@@ -102,7 +103,7 @@ public final class IncomingRestores {
     void report(Channel channel, SharedObject<?, ?> object) {
         Restores.Notice notice = ChannelDriver.restores(object).takeNotice();
         if (notice != null) {
-            String reason = notice == Restores.Notice.DOUBLED ? Reasons.broughtBackTwice()
+            Reason reason = notice == Restores.Notice.DOUBLED ? Reasons.broughtBackTwice()
                     : Reasons.replacedByRestore();
             container.inbound.afterMessage(() -> container.submissions.returns.warn(channel, reason));
         }

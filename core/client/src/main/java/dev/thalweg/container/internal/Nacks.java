@@ -3,10 +3,10 @@ package dev.thalweg.container.internal;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.platform.internal.RetryPolicy;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.Nack;
-import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,15 +72,15 @@ public final class Nacks {
             return;
         }
         connection.refreshToken |= worst.code() == 403;
-        if (worst.message().equals(Reasons.missingBytes())) {
+        if (Reason.MISSING_BYTES.equals(worst.key())) {
             container.parts.blobs.missingAt = container.services.timers().now();
         }
-        if (worst.message().equals(Reasons.outdated())) {
+        if (Reason.CONCURRENT.equals(worst.key())) {
             container.submissions.late.firstRules |= !confirmed;
             connection.reconnect(failure(worst, wait), 0);
         } else if (worst.type() == Nack.Type.THROTTLING) {
             connection.reconnect(failure(worst, wait));
-            connection.deferrals.deferred(worst.message());
+            connection.deferrals.deferred(Reason.of(worst.message(), worst.key()));
         } else {
             failed(failure(worst, wait));
         }
@@ -195,12 +195,13 @@ public final class Nacks {
         }
     }
 
-    /* A message after one that was refused gets this nack, whatever its content is. */
+    /* Any message after one that was refused gets this nack. Fluid's protocol has no code for it. */
     private static boolean isGap(Nack nack) {
         return nack.message().startsWith("Gap detected");
     }
 
     private static Failure failure(Nack nack, double wait) {
-        return new Failure(nack.code(), "rejected by the service: " + nack.message(), true, wait);
+        return new Failure(nack.code(), "rejected by the service: " + nack.message(), true, wait,
+                Reason.of(nack.message(), nack.key()));
     }
 }

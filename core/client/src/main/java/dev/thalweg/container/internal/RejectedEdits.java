@@ -7,6 +7,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.internal.ThrowableCollector;
 import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +26,12 @@ public final class RejectedEdits {
 
     /** Returns the failure for callers that wait for the edit. */
     public static Failure failure(RejectedEdit edit) {
-        return failure(edit.reason());
+        return failure(edit.rejection());
     }
 
     /** Returns the failure for callers that wait for an edit which was rejected for a reason. */
-    public static Failure failure(String reason) {
-        return Failure.permanent(403, Reasons.editRejected(reason));
+    public static Failure failure(Rejection rejection) {
+        return new Failure(403, Reasons.editRejected(rejection.reason()), false, 0, rejection.cause());
     }
 
     /** Notes that a waiting caller receives a failure, which may be that of the rejection that is told next. */

@@ -160,8 +160,8 @@ final class Withdrawing {
         container.store.withdrawn(reason != null && repeatable ? ids : List.of(), alone != null);
         others.addAll(allocations);
         for (int i = others.size() - 1; i >= 0; i--) {
-            if (reason != null) {
-                container.parts.blobs.fail(others.get(i), RejectedEdits.failure(reason));
+            if (rejection != null) {
+                container.parts.blobs.fail(others.get(i), RejectedEdits.failure(rejection));
             }
             others.get(i).owner().rollback(others.get(i));
         }

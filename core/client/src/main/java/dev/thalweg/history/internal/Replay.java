@@ -115,7 +115,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
                 return digest
                         .equals(new SimulatedRestore(this, request, log, point).answer(Scopes.ALL).string("digest"));
             } catch (HistoryException e) {
-                throw new RestoreRefused(e.status(), String.valueOf(e.getMessage()));
+                throw new RestoreRefused(e.failure());
             }
         });
     }

@@ -11,9 +11,10 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.restore.internal.Lineage;
@@ -60,14 +61,15 @@ public final class SimulatedRestore {
         List<Change> changes = simulate(omitted);
         boolean locked = Scopes.contain(scopes, WriteScopes.LOCKED);
         if (!WriteScopes.allowAny(scopes)) {
-            throw new HistoryException(403, locked ? Reasons.documentLocked() : Reasons.documentForbidden());
+            throw new HistoryException(
+                    Failure.permanent(403, locked ? Reasons.documentLocked() : Reasons.documentForbidden()));
         }
         List<JsonValue> described = new ArrayList<>();
         for (Change change : changes) {
             String part = change.part();
             if (!WriteScopes.allow(scopes, part) && !WriteScopes.allowSuggesting(scopes, part)) {
-                throw new HistoryException(403,
-                        (locked ? Reasons.partLocked(part) : Reasons.partForbidden(part)).sentence());
+                throw new HistoryException(
+                        Failure.permanent(403, locked ? Reasons.partLocked(part) : Reasons.partForbidden(part)));
             }
             described.add(Replay.json(change));
         }
@@ -94,6 +96,6 @@ public final class SimulatedRestore {
     }
 
     private static HistoryException refusal(RestoreRefused cause) {
-        return new HistoryException(cause.status(), String.valueOf(cause.getMessage()));
+        return new HistoryException(cause.failure());
     }
 }

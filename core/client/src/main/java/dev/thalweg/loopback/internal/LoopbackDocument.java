@@ -147,7 +147,7 @@ final class LoopbackDocument {
         Nack injected = connection.link.nextRefusal();
         if (injected != null) {
             return new Ticket.Refused(new Nack(injected.sequenceNumber(), injected.code(), injected.type(),
-                    injected.message(), injected.retryAfterSeconds(), message));
+                    injected.message(), injected.retryAfterSeconds(), message, injected.key()));
         }
         String clientId = String.valueOf(connection.clientId());
         if (message.type() == MessageType.OP && DraftClients.isConditional(clientOf(connection))

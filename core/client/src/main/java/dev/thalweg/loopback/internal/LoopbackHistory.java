@@ -58,7 +58,7 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
         } catch (ProtocolException e) {
             outcome.failed(Failure.permanent(400, String.valueOf(e.getMessage())));
         } catch (HistoryException e) {
-            outcome.failed(Failure.permanent(e.status(), String.valueOf(e.getMessage())));
+            outcome.failed(e.failure());
         }
     }
 

@@ -11,6 +11,7 @@ import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.rules.EditRule;
@@ -53,7 +54,7 @@ final class LoopbackRules implements LoopbackChecks {
             }
             SummaryStore store = new SummaryStore(new MemoryObjectStore());
             String commit = Scribe.create(store, documentId, summary, ProtocolState.initial(), 0).latest();
-            String reason = own.checkNew(types, new ReplicaSource(documentId,
+            Reason reason = own.checkNew(types, new ReplicaSource(documentId,
                     new StoredSummary(commit, store.read(store.commit(commit).tree())), Long.MAX_VALUE,
                     new HashMap<>()), new EditAuthor(user, scopes));
             return reason == null ? null : Failure.permanent(Rules.REJECTED_DOCUMENT, reason);

@@ -2,8 +2,8 @@ package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.SimulatedEdit;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.protocol.internal.Reason;
 import java.util.ArrayList;
 import java.util.List;
 

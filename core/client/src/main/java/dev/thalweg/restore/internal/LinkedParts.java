@@ -2,7 +2,7 @@ package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.replica.ContainerReplica;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

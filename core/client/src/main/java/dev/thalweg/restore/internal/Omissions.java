@@ -3,7 +3,7 @@ package dev.thalweg.restore.internal;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ public final class Omissions {
     }
 
     static Reason comments(String part) {
-        return Reason.of(Reasons.commentsNotRestored(part), "historyCommentsStay", part);
+        return Reasons.commentsNotRestored(part);
     }
 
     /** @param where follows the name of the part in the sentence */
@@ -37,7 +37,7 @@ public final class Omissions {
         List<JsonValue> keys = new ArrayList<>();
         for (Reason each : omitted) {
             sentences.add(each.sentence());
-            keys.add(each.toJson());
+            keys.add(each.labels());
         }
         return response.put("omitted", JsonArray.ofStrings(sentences)).put("omissions", new JsonArray(keys));
     }

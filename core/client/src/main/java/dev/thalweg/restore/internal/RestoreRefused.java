@@ -1,17 +1,28 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.internal.EditTooLarge;
+import dev.thalweg.platform.Failure;
 
 /** Ends a restore or its preview before anything is sent. */
 public final class RestoreRefused extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final int status;
+    private final transient Failure failure;
 
     /** Creates one with the status of the response, and a reason for the user. */
     public RestoreRefused(int status, String reason) {
-        super(reason, null, false, false);
-        this.status = status;
+        this(Failure.permanent(status, reason));
+    }
+
+    /** Creates one whose reason can have a key. */
+    public RestoreRefused(Failure failure) {
+        super(failure.message(), null, false, false);
+        this.failure = failure;
+    }
+
+    /** Returns the status, the message and its key. */
+    public Failure failure() {
+        return failure;
     }
 
     /** Returns one for an edit that exceeds the size of a transaction. */
@@ -21,6 +32,6 @@ public final class RestoreRefused extends RuntimeException {
 
     /** Returns the status of the response. */
     public int status() {
-        return status;
+        return failure.code();
     }
 }

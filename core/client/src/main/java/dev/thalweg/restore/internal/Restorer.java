@@ -19,9 +19,9 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
-import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -203,7 +203,7 @@ public final class Restorer {
             // Another user has just edited what it removes.
             repeat(again);
         } else {
-            fail(Failure.permanent(403, edit.reason()));
+            fail(Failure.permanent(403, edit.rejection().cause()));
         }
     }
 
@@ -321,7 +321,7 @@ public final class Restorer {
     }
 
     private void fail(RestoreRefused refused) {
-        fail(Failure.permanent(refused.status(), String.valueOf(refused.getMessage())));
+        fail(refused.failure());
     }
 
     private void fail(Failure failure) {

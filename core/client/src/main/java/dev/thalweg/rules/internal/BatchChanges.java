@@ -8,6 +8,7 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.internal.EditedTree;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Parent;
 import dev.thalweg.text.internal.CellKey;
@@ -62,7 +63,7 @@ public final class BatchChanges {
     boolean withoutRepetitions;
     private final List<Change> changes = new ArrayList<>(1);
     private final Set<Need> needs = new LinkedHashSet<>(2);
-    private @Nullable String refusal;
+    private @Nullable Reason refusal;
     private boolean expired;
 
     BatchChanges() {}
@@ -120,11 +121,11 @@ public final class BatchChanges {
      * Returns why the effect of the batch cannot be described completely, or null if it can. Where rules or limited
      * tokens apply, it must be rejected then.
      */
-    public @Nullable String refusal() {
+    public @Nullable Reason refusal() {
         return refusal;
     }
 
-    void refuse(String reason) {
+    void refuse(Reason reason) {
         if (refusal == null) {
             refusal = reason;
         }

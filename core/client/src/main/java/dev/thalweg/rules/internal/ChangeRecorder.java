@@ -15,6 +15,7 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.Change;
@@ -183,7 +184,7 @@ public final class ChangeRecorder implements ReplicaObserver {
         return part != null && parts.contains(part) ? part : null;
     }
 
-    void refuse(String reason) {
+    void refuse(Reason reason) {
         current.refuse(reason);
     }
 
@@ -236,7 +237,7 @@ public final class ChangeRecorder implements ReplicaObserver {
     private void requireReadable(@Nullable String storeId) {
         String reason = replica.unreadable(storeId);
         if (reason != null) {
-            refuse(reason);
+            refuse(Reasons.failed(reason));
         }
     }
 

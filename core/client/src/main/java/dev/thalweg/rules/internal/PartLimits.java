@@ -5,11 +5,11 @@ import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.container.internal.replica.ReplicaOperation;
 import dev.thalweg.dds.sequence.internal.Inspector;
 import dev.thalweg.dds.sequence.internal.Sequence;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.WriteScopes;
@@ -65,7 +65,7 @@ public final class PartLimits {
         BatchChanges changes = hasScope(scopes, WriteScopes.SUGGEST) ? apply(edit, author, suggested)
                 : ChangeRecorder.apply(edit);
         if (changes.refusal() != null) {
-            return needsAll("make this edit: " + changes.refusal());
+            return needsAll("make this edit: " + changes.refusal().sentence());
         }
         for (BatchChanges.Need need : changes.unmet(name -> WriteScopes.allow(scopes, name))) {
             String part = need.alternative() == null ? need.part() : need.alternative();

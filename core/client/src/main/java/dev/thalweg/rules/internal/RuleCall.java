@@ -5,6 +5,7 @@ import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.protocol.internal.Authorities;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Edit;
@@ -60,7 +61,8 @@ final class RuleCall<T> implements Edit<T> {
             if (value == null) {
                 throw e;
             }
-            reject(value.field(), Rejection.UNREADABLE_VALUE, String.valueOf(value.getMessage()));
+            reject(new Rejection(Reasons.failed(String.valueOf(value.getMessage())), value.field(),
+                    Rejection.UNREADABLE_VALUE));
         } finally {
             returned = true;
         }
@@ -162,9 +164,13 @@ final class RuleCall<T> implements Edit<T> {
 
     @Override
     public void reject(@Nullable String field, @Nullable String code, String reason) {
+        reject(new Rejection(Objects.requireNonNull(reason, "reason"), field, code));
+    }
+
+    void reject(Rejection given) {
         requireRunning();
         if (rejection == null) {
-            rejection = new Rejection(Objects.requireNonNull(reason, "reason"), field, code);
+            rejection = given;
         }
     }
 

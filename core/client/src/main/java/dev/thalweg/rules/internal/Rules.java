@@ -9,6 +9,7 @@ import dev.thalweg.container.internal.replica.ReplicaTooLarge;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
@@ -56,6 +57,15 @@ public final class Rules {
     /** Returns whether the rule to which a service has passed an edit has rejected it. */
     public static boolean isRejected(Edit<?> edit) {
         return edit instanceof RuleCall<?> call && call.isRejected();
+    }
+
+    /** Rejects an edit in a rule of the library. */
+    public static void reject(Edit<?> edit, Reason reason) {
+        if (edit instanceof RuleCall<?> call) {
+            call.reject(new Rejection(reason, null, null));
+        } else {
+            edit.reject(reason.sentence());
+        }
     }
 
     /** Returns whether the author of an edit that a service has passed to a rule may manage the document. */
@@ -107,24 +117,24 @@ public final class Rules {
      * @param source has the first summary as clients will read it
      * @return the reason of the first rejection, or null
      */
-    public @Nullable String checkNew(ChannelTypes types, ReplicaSource source, EditAuthor author) {
+    public @Nullable Reason checkNew(ChannelTypes types, ReplicaSource source, EditAuthor author) {
         ContainerReplica replica;
         try {
             replica = new ContainerReplica(types, source);
         } catch (ProtocolException | ReplicaTooLarge e) {
-            return "the document cannot be checked: " + e.getMessage();
+            return Reasons.failed("the document cannot be checked: " + e.getMessage());
         }
         Decision decision = check(
                 new RuleCall.Subject(tenantId, replica, null, ChangeRecorder.content(replica), author));
-        return decision instanceof Decision.Reject reject ? reject.reason() : null;
+        return decision instanceof Decision.Reject reject ? reject.rejection().cause() : null;
     }
 
     private Decision check(RuleCall.Subject subject) {
         BatchChanges changes = subject.changes();
         try {
-            String refusal = changes.refusal();
+            Reason refusal = changes.refusal();
             if (refusal != null) {
-                return refuse(subject, Rejection.of(refusal), rules);
+                return refuse(subject, new Rejection(refusal, null, null), rules);
             }
             // A rule can rely on its type, and on those of the others.
             for (Typed<?> each : rules) {
@@ -158,8 +168,8 @@ public final class Rules {
         }
         String field = rejection.field();
         String code = rejection.code();
-        return new Decision.Reject(new Rejection(shortened(rejection.reason()), field == null ? null : shortened(field),
-                code == null ? null : shortened(code), rejection.known()));
+        return new Decision.Reject(new Rejection(new Reason(shortened(rejection.reason()), rejection.cause().labels()),
+                field == null ? null : shortened(field), code == null ? null : shortened(code)));
     }
 
     /* Returns -1 if all are rules of the library. */

@@ -13,6 +13,7 @@ import dev.thalweg.dds.tree.internal.TreeChanges;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +130,7 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
 
     @Override
     public void refused(String reason) {
-        recorder.refuse(reason);
+        recorder.refuse(Reasons.failed(reason));
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class UnreadableValue extends IllegalStateException {
     private final String detail;
 
     private UnreadableValue(@Nullable String documentId, String part, List<String> path, String value, String detail) {
-        super(Reasons.unreadableValue(field(part, path), documentId, value, detail));
+        super(Reasons.unreadableValue(field(part, path), documentId, value, detail).sentence());
         this.documentId = documentId;
         this.part = part;
         this.path = path;

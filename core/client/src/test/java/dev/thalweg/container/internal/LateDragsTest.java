@@ -271,7 +271,8 @@ class LateDragsTest {
         play(new Board(bob.container), "sign");
         play(ada, "sign");
         rig.service.advance(10);
-        bob.link.refuseNext(new Nack(0, 429, Nack.Type.THROTTLING, Reasons.outdated(), 0, null));
+        bob.link.refuseNext(new Nack(0, 429, Nack.Type.THROTTLING, Reasons.outdated().sentence(), 0, null,
+                Reasons.outdated().key()));
         bob.link.resume();
         settle();
 

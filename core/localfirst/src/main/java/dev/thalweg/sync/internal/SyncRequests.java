@@ -99,7 +99,7 @@ public final class SyncRequests {
             }
         }
         if (writes && !claims.allows(Scopes.WRITE)) {
-            return Failure.permanent(403, TokenProblem.MISSING_SCOPE.message(Scopes.WRITE));
+            return Failure.permanent(403, TokenProblem.MISSING_SCOPE.reason(Scopes.WRITE));
         }
         try {
             stream(claims.tenantId(), claims.documentId());
@@ -112,7 +112,7 @@ public final class SyncRequests {
     /** Returns the code that closes a WebSocket whose token is invalid or has a {@link #refusal}. */
     public static short closeCode(Failure refusal) {
         return refusal.code() == 400 ? 1003
-                : SyncSession.closingCode(refusal.code(), TokenProblem.canRetry(refusal.message()));
+                : SyncSession.closingCode(refusal.code(), TokenProblem.canRetry(refusal.key()));
     }
 
     /** Returns why the query parameter {@code peer_id} of a WebSocket is invalid, or null. */
@@ -147,7 +147,7 @@ public final class SyncRequests {
     public static JsonObject error(Failure failure) {
         JsonObject.Builder body = JsonObject.builder().put("code", failure.code()).put("message", failure.message())
                 .put("error", failure.message());
-        return (failure.code() == 401 ? body.put("canRetry", TokenProblem.canRetry(failure.message())) : body).build();
+        return (failure.code() == 401 ? body.put("canRetry", TokenProblem.canRetry(failure.key())) : body).build();
     }
 
     /**

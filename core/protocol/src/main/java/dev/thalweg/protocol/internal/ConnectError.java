@@ -3,6 +3,8 @@ package dev.thalweg.protocol.internal;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.internal.Reason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The event {@code connect_document_error}: the service rejected a connection.
@@ -11,8 +13,14 @@ import dev.thalweg.json.ProtocolException;
  *                          429 too many requests
  * @param message           the reason, for humans
  * @param retryAfterSeconds the minimum delay before a retry, 0 if not specified
+ * @param key               that of the {@link Reason}, or null
  */
-public record ConnectError(int code, String message, double retryAfterSeconds) {
+public record ConnectError(int code, String message, double retryAfterSeconds, @Nullable String key) {
+    /** Creates an error without a key. */
+    public ConnectError(int code, String message, double retryAfterSeconds) {
+        this(code, message, retryAfterSeconds, null);
+    }
+
     /** Creates an error without a delay. */
     public ConnectError(int code, String message) {
         this(code, message, 0);
@@ -22,7 +30,12 @@ public record ConnectError(int code, String message, double retryAfterSeconds) {
     public static ConnectError read(JsonObject object) throws ProtocolException {
         String message = object.optionalString("message");
         return new ConnectError(object.optionalInteger("code", 0, 999, 400), message == null ? "" : message,
-                object.has("retryAfter") ? object.number("retryAfter") : 0);
+                object.has("retryAfter") ? object.number("retryAfter") : 0, object.optionalString("key"));
+    }
+
+    /** Returns the message with its key. */
+    public Reason reason() {
+        return Reason.of(message, key);
     }
 
     /**
@@ -33,6 +46,6 @@ public record ConnectError(int code, String message, double retryAfterSeconds) {
         return JsonObject.builder().put("code", code).put("message", message)
                 .putIfPresent("retryAfter", retryAfterSeconds > 0 ? JsonValue.of(retryAfterSeconds) : null)
                 .putIfPresent("retryAfterMs", retryAfterSeconds > 0 ? JsonValue.of(retryAfterSeconds * 1000) : null)
-                .build();
+                .putIfPresent("key", key).build();
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.protocol.internal;
 
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.TokenClaims;
 import java.util.ArrayList;
@@ -16,7 +17,8 @@ public final class DraftClients {
     /** The code of {@link #CHANGED}. */
     public static final String CHANGED_CODE = "document-changed";
     /** The rejection of a batch that does not meet the condition. */
-    public static final Rejection CHANGED = new Rejection("The document was edited after the draft was opened", null,
+    public static final Rejection CHANGED = new Rejection(
+            Reason.of("The document was edited after the draft was opened", Reason.CONCURRENT), null,
             CHANGED_CODE);
 
     private DraftClients() {}

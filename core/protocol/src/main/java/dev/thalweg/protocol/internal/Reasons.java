@@ -1,34 +1,48 @@
 package dev.thalweg.protocol.internal;
 
+import dev.thalweg.platform.internal.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sentences with which the service and the client explain why an edit or a request has failed. A rejection also has
- * a key. Other clients show the sentences, earlier pages recognize them, and stores keep them, so their wording must
- * not change. Each method has an example in the test resource {@code reasons.json}, which the elements must translate.
+ * The reasons with which the service and the client explain why an edit or a request has failed. Other clients show the
+ * sentences, and pages of 0.1.0 recognize them, so their wording must not change. Each method has an example in the test
+ * resource {@code reasons.json}, for whose key the elements must have a text.
  */
 public final class Reasons {
-    /* docs/quotas.md promises these words to other clients. */
-    private static final String BYTES_QUOTA = " bytes; its quota is ";
-    private static final String DOCUMENTS_QUOTA = " documents; its quota is ";
-
     private Reasons() {}
+
+    // Sentences for developers, of which users need only the kind
+
+    /** For an edit or a request that cannot succeed. */
+    public static Reason failed(String sentence) {
+        return Reason.of(sentence, "reasonFailed");
+    }
+
+    /** For one that can succeed later. */
+    public static Reason busy(String sentence) {
+        return Reason.of(sentence, "reasonBusy");
+    }
+
+    /** For one that exceeds a limit. */
+    public static Reason tooLarge(String sentence) {
+        return Reason.of(sentence, "reasonTooLarge");
+    }
 
     // Conflicts
 
     /** For work in content that was deleted concurrently. */
-    public static String placeDeleted() {
-        return "Another user has deleted the place of this edit";
+    public static Reason placeDeleted() {
+        return Reason.of("Another user has deleted the place of this edit", "reasonPlaceDeleted");
     }
 
     /** For an undo that may have doubled content. */
-    public static String broughtBackTwice() {
-        return "Another user may have brought back the same content as this undo";
+    public static Reason broughtBackTwice() {
+        return Reason.of("Another user may have brought back the same content as this undo", "reasonConflict");
     }
 
     /** For an edit that was concurrent with a restore. */
-    public static String replacedByRestore() {
-        return "A restore has replaced the text around this edit";
+    public static Reason replacedByRestore() {
+        return Reason.of("A restore has replaced the text around this edit", "reasonConflict");
     }
 
     /** For a decision that came too late. */
@@ -39,13 +53,13 @@ public final class Reasons {
     // Permissions
 
     /** For a token of another user than the one whose store or unsent work a client has. */
-    public static String otherUser() {
-        return "Another user has logged in";
+    public static Reason otherUser() {
+        return Reason.of("Another user has logged in", "reasonOtherUser");
     }
 
     /** For an edit or a request during a lock. */
-    public static String documentLocked() {
-        return "The document is locked";
+    public static Reason documentLocked() {
+        return Reason.of("The document is locked", "reasonLocked");
     }
 
     /** For an edit of a part that a lock covers. */
@@ -54,8 +68,8 @@ public final class Reasons {
     }
 
     /** For a restore by a reader. */
-    public static String documentForbidden() {
-        return "You may not edit the document";
+    public static Reason documentForbidden() {
+        return Reason.of("You may not edit the document", "reasonForbidden");
     }
 
     /** For an edit of a part that the token lacks. */
@@ -79,69 +93,70 @@ public final class Reasons {
     }
 
     /** For a revoked token. */
-    public static String accessRevoked() {
-        return "Access was revoked";
+    public static Reason accessRevoked() {
+        return Reason.of("Access was revoked", "reasonNoAccess");
     }
 
     /** For a user of a suspended tenant. */
-    public static String suspended() {
-        return "Your organization is suspended";
+    public static Reason suspended() {
+        return Reason.of("Your organization is suspended", "reasonSuspended");
     }
 
     // Comments
 
     /** For a change of another user's comment. */
-    public static String commentOfOthers() {
-        return "You may not edit or delete the comments of others";
+    public static Reason commentOfOthers() {
+        return Reason.of("You may not edit or delete the comments of others", "reasonForbidden");
     }
 
     /** For the removal of an anchor that others use. */
-    public static String threadOfOthers() {
-        return "You may not delete a thread that has comments of others";
+    public static Reason threadOfOthers() {
+        return Reason.of("You may not delete a thread that has comments of others", "reasonForbidden");
     }
 
     /** For the move of an anchor that others use. */
-    public static String anchorOfOthers() {
-        return "You may not move the comments of others to other words";
+    public static Reason anchorOfOthers() {
+        return Reason.of("You may not move the comments of others to other words", "reasonForbidden");
     }
 
     /** For a comment under another name than that of the token. */
-    public static String otherAuthor(String id, String name) {
-        return "You may only comment with the id '" + id + "' and the name '" + name + "' of your token";
+    public static Reason otherAuthor(String id, String name) {
+        return Reason.of("You may only comment with the id '" + id + "' and the name '" + name + "' of your token",
+                "reasonForbidden");
     }
 
     /** For such a comment in the initial content. */
-    public static String otherAuthorInNewDocument(String id, String name) {
-        return "A new document can only have comments with the id '" + id + "' and the name '" + name
-                + "' of your token";
+    public static Reason otherAuthorInNewDocument(String id, String name) {
+        return Reason.of("A new document can only have comments with the id '" + id + "' and the name '" + name
+                + "' of your token", "reasonForbidden");
     }
 
     /** For another value among the comments. */
-    public static String malformedComments() {
-        return "The comments can only have comments and resolutions";
+    public static Reason malformedComments() {
+        return failed("The comments can only have comments and resolutions");
     }
 
     /** For a reply that does not fit its thread. */
-    public static String otherQuotation() {
-        return "A reply must have the quotation of its thread";
+    public static Reason otherQuotation() {
+        return failed("A reply must have the quotation of its thread");
     }
 
     /** For a body above its limit. */
-    public static String commentTooLong(int length, int limit) {
-        return "a comment has " + length + " characters, the limit is " + limit;
+    public static Reason commentTooLong(int length, int limit) {
+        return tooLarge("a comment has " + length + " characters, the limit is " + limit);
     }
 
     /** For mentions above their limit. */
-    public static String tooManyMentions(int count, int limit) {
-        return "a comment mentions " + count + " users, the limit is " + limit;
+    public static Reason tooManyMentions(int count, int limit) {
+        return tooLarge("a comment mentions " + count + " users, the limit is " + limit);
     }
 
     /** For the omissions of a restore. */
-    public static String commentsNotRestored(String part) {
-        return part + ": comments, which stay as they are";
+    public static Reason commentsNotRestored(String part) {
+        return Reason.of(part + ": comments, which stay as they are", "historyCommentsStay", part);
     }
 
-    // Limits
+    // Limits. docs/quotas.md promises the words about quotas to other clients.
 
     /** For an edit that exceeds the memory of a document. */
     public static Reason documentTooLarge(long bytes, boolean withDeleted, long limit) {
@@ -152,93 +167,88 @@ public final class Reasons {
 
     /** For a batch above its limit. */
     public static Reason batchTooLarge(long characters, long limit) {
-        return Reason.of("The batch has more than " + characters + " characters, the limit is " + limit,
-                "reasonTooLarge");
+        return tooLarge("The batch has more than " + characters + " characters, the limit is " + limit);
     }
 
     /** For a write of so many bytes that exceeds the quota of a tenant. */
-    public static String storageFull(String tenant, long used, long quota, long size) {
-        return "The tenant '" + tenant + "' has stored " + grouped(used) + BYTES_QUOTA + grouped(quota)
-                + (size > 1 ? ", so " + grouped(size) + " more do not fit" : "")
-                + ". Deleting documents frees space; deleted content counts while the history holds it";
-    }
-
-    /** Returns whether a message with the status 429 contains a result of {@link #storageFull}. */
-    public static boolean isStorageFull(String message) {
-        return message.contains(BYTES_QUOTA);
+    public static Reason storageFull(String tenant, long used, long quota, long size) {
+        return Reason.of(
+                "The tenant '" + tenant + "' has stored " + grouped(used) + " bytes; its quota is " + grouped(quota)
+                        + (size > 1 ? ", so " + grouped(size) + " more do not fit" : "")
+                        + ". Deleting documents frees space; deleted content counts while the history holds it",
+                Reason.STORAGE_FULL);
     }
 
     /** For a new document that exceeds the quota of a tenant. */
-    public static String documentsFull(String tenant, long used, long quota) {
-        return "The tenant '" + tenant + "' has stored " + grouped(used) + DOCUMENTS_QUOTA + grouped(quota);
-    }
-
-    /** Returns whether a message with the status 429 contains a result of {@link #documentsFull}. */
-    public static boolean isDocumentsFull(String message) {
-        return message.contains(DOCUMENTS_QUOTA);
+    public static Reason documentsFull(String tenant, long used, long quota) {
+        return Reason.of(
+                "The tenant '" + tenant + "' has stored " + grouped(used) + " documents; its quota is "
+                        + grouped(quota),
+                Reason.DOCUMENTS_FULL);
     }
 
     /** For a WebSocket above the limit. */
-    public static String tooManyConnections(long limit) {
-        return "Too many connections: the limit is " + limit;
+    public static Reason tooManyConnections(long limit) {
+        return Reason.of("Too many connections: the limit is " + limit, Reason.CONNECTIONS_FULL);
     }
 
     // Deferrals
 
     /** For a check that has thrown an exception. */
-    public static String checkFailed() {
-        return "The edit could not be checked";
+    public static Reason checkFailed() {
+        return busy("The edit could not be checked");
     }
 
     /** For a check that has taken too long. */
-    public static String checkTimedOut(long millis) {
-        return "The edit could not be checked within " + millis + " ms";
+    public static Reason checkTimedOut(long millis) {
+        return busy("The edit could not be checked within " + millis + " ms");
     }
 
     /** For an edit that the rules of an earlier release would reject. */
-    public static String laterRelease(int ofClient, int ofServer) {
-        return "The edit was made with release " + ofClient
-                + " of the application, and waits until the server, which has release " + ofServer + ", is updated";
+    public static Reason laterRelease(int ofClient, int ofServer) {
+        return Reason.of("The edit was made with release " + ofClient
+                + " of the application, and waits until the server, which has release " + ofServer + ", is updated",
+                "reasonEarlierRelease");
     }
 
     /** For a document whose state could not be loaded. */
-    public static String documentUnavailable() {
-        return "The document cannot be read at the moment";
+    public static Reason documentUnavailable() {
+        return busy("The document cannot be read at the moment");
     }
 
     /** For a migration that has to begin again. */
-    public static String editedDuringMigration() {
-        return "The document was edited during its migration";
+    public static Reason editedDuringMigration() {
+        return busy("The document was edited during its migration");
     }
 
     /** For a user with too many checks that have timed out. */
-    public static String earlierEditsUnchecked() {
-        return "Earlier edits of this user are still being checked";
+    public static Reason earlierEditsUnchecked() {
+        return busy("Earlier edits of this user are still being checked");
     }
 
     /** For a document whose refused edits have used up their time. */
-    public static String tooManyRefusals(long millis) {
-        return "Refused edits of this document have taken more than the limit of " + millis + " ms per minute";
+    public static Reason tooManyRefusals(long millis) {
+        return busy("Refused edits of this document have taken more than the limit of " + millis + " ms per minute");
     }
 
     /** For an incomplete batch that does not fit into memory. */
-    public static String tooManyLargeEdits() {
-        return "Too many large edits are being received";
+    public static Reason tooManyLargeEdits() {
+        return busy("Too many large edits are being received");
     }
 
     /** For a batch that stays incomplete. */
-    public static String batchOverdue(long millis) {
-        return "The rest of a batch did not arrive within " + millis + " ms";
+    public static Reason batchOverdue(long millis) {
+        return busy("The rest of a batch did not arrive within " + millis + " ms");
     }
 
     /** For a batch that only has to be rebased. */
-    public static String outdated() {
-        return "Another client has removed or brought back content meanwhile";
+    public static Reason outdated() {
+        return Reason.of("Another client has removed or brought back content meanwhile", Reason.CONCURRENT);
     }
 
     /** For an attachment that has to be uploaded again. A client that does not rebase gets a rejection. */
-    public static String missingBytes() {
-        return "The service lacks the bytes of the attachment";
+    public static Reason missingBytes() {
+        return Reason.of("The service lacks the bytes of the attachment", Reason.MISSING_BYTES);
     }
 
     // Types
@@ -254,9 +264,9 @@ public final class Reasons {
     }
 
     /** For a stored value that the type cannot read. */
-    public static String unreadableValue(String field, @Nullable String documentId, String json, String detail) {
-        return field + (documentId == null ? "" : " of the document " + documentId) + " is " + json
-                + ", which the type cannot read: " + detail;
+    public static Reason unreadableValue(String field, @Nullable String documentId, String json, String detail) {
+        return failed(field + (documentId == null ? "" : " of the document " + documentId) + " is " + json
+                + ", which the type cannot read: " + detail);
     }
 
     /** For a part that is another data structure than declared. */
@@ -267,38 +277,38 @@ public final class Reasons {
     // Edits that cannot be checked
 
     /** For an unknown or quarantined data structure. */
-    public static String unreadableStructure(String path, String type, @Nullable String detail) {
-        return path + " of type " + type + " cannot be read here" + (detail == null ? "" : ": " + detail);
+    public static Reason unreadableStructure(String path, String type, @Nullable String detail) {
+        return failed(path + " of type " + type + " cannot be read here" + (detail == null ? "" : ": " + detail));
     }
 
     /** For a stored message that cannot be applied. */
-    public static String unreadableMessage() {
-        return "a part of the message cannot be read here";
+    public static Reason unreadableMessage() {
+        return failed("a part of the message cannot be read here");
     }
 
     /** For a batch that cannot be applied. */
-    public static String uncheckable(String detail) {
-        return "the edit cannot be checked: " + detail;
+    public static Reason uncheckable(String detail) {
+        return failed("the edit cannot be checked: " + detail);
     }
 
     /** For an alias with another purpose than a new part. */
-    public static String invalidAlias(String alias) {
-        return "the alias " + alias + " does not add a part";
+    public static Reason invalidAlias(String alias) {
+        return failed("the alias " + alias + " does not add a part");
     }
 
     /** For a handle without a target. */
-    public static String unresolvedHandle(String path) {
-        return "the handle " + path + " refers to nothing that can be read here";
+    public static Reason unresolvedHandle(String path) {
+        return failed("the handle " + path + " refers to nothing that can be read here");
     }
 
     /** For a data structure that is nested too deeply. */
-    public static String pathTooLong(String id, int limit) {
-        return "the handles that lead to " + id + " form paths of more than " + limit + " steps";
+    public static Reason pathTooLong(String id, int limit) {
+        return failed("the handles that lead to " + id + " form paths of more than " + limit + " steps");
     }
 
     /** For an edit of the root directory. */
-    public static String changesParts() {
-        return "the edit changes the list of the document's parts";
+    public static Reason changesParts() {
+        return failed("the edit changes the list of the document's parts");
     }
 
     // Sentences around other reasons

@@ -1,17 +1,17 @@
 package dev.thalweg.protocol.internal;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.platform.internal.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Why an edit is rejected.
  *
- * @param reason the text for the author
+ * @param cause  the text for the author, with its key
  * @param field  the field at which a page shows it, or null
  * @param code   what a program tells it from others by, or null
- * @param known  the same reason with its key, or null if the application has worded it
  */
-public record Rejection(String reason, @Nullable String field, @Nullable String code, @Nullable Reason known) {
+public record Rejection(Reason cause, @Nullable String field, @Nullable String code) {
     /** The code for a new value that the document's type cannot read. */
     public static final String INVALID_VALUE = "invalid-value";
     /** The code for an edit whose rule needs an older value that the type cannot read. */
@@ -25,18 +25,21 @@ public record Rejection(String reason, @Nullable String field, @Nullable String 
 
     /** Creates one with the words of an application. */
     public Rejection(String reason, @Nullable String field, @Nullable String code) {
-        this(reason, field, code, null);
+        this(Reason.of(reason, null), field, code);
     }
 
-    /** Creates one that pages can word themselves. */
-    public Rejection(Reason reason, @Nullable String field, @Nullable String code) {
-        this(reason.sentence(), field, code, reason);
+    /** Returns the text for the author. */
+    public String reason() {
+        return cause.sentence();
     }
 
     /** Returns the members that describe it beside its reason. */
     public JsonObject labels() {
-        JsonObject.Builder labels = JsonObject.builder().putIfPresent("field", field).putIfPresent("code", code);
-        return (known == null ? labels : known.addTo(labels)).build();
+        return cause.addTo(fieldAndCode());
+    }
+
+    JsonObject fieldAndCode() {
+        return JsonObject.builder().putIfPresent("field", field).putIfPresent("code", code).build();
     }
 
     /** Returns one that has only a reason. */

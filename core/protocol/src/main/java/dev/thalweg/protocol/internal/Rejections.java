@@ -3,6 +3,7 @@ package dev.thalweg.protocol.internal;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
@@ -29,9 +30,9 @@ public final class Rejections {
 
     /** Does the same with its labels. */
     public static Nack rejected(Rejection rejection, int clientSequenceNumber) {
-        JsonObject labels = rejection.labels();
+        JsonObject labels = rejection.cause().write(rejection.fieldAndCode());
         return new Nack(-1, FORBIDDEN, Nack.Type.BAD_REQUEST, MARKER + rejection.reason(), 0, new DocumentMessage(
-                clientSequenceNumber, -1, MessageType.OP, null, labels.size() == 0 ? null : RawJson.of(labels), null));
+                clientSequenceNumber, -1, MessageType.OP, null, RawJson.of(labels), null));
     }
 
     /**
@@ -57,24 +58,27 @@ public final class Rejections {
      *
      * @param seconds the minimum delay before that
      */
-    public static Nack tryAgain(String reason, double seconds) {
-        return Nack.throttled(reason, seconds, null);
+    public static Nack tryAgain(Reason reason, double seconds) {
+        return new Nack(-1, 429, Nack.Type.THROTTLING, reason.sentence(), seconds, null, reason.key());
     }
 
     /** Returns the reason and the labels of a nack that was made by {@link #rejected}, or null for any other. */
     public static @Nullable Rejection read(Nack nack) {
         String reason = reason(nack);
+        if (reason == null) {
+            return null;
+        }
         DocumentMessage operation = nack.operation();
         RawJson metadata = operation == null ? null : operation.metadata();
         try {
-            if (reason != null && metadata != null && metadata.value() instanceof JsonObject labels) {
-                return new Rejection(reason, labels.optionalString("field"), labels.optionalString("code"),
-                        labels.has("key") ? Reason.read(reason, labels) : null);
+            if (metadata != null && metadata.value() instanceof JsonObject labels) {
+                return new Rejection(Reason.read(reason, labels), labels.optionalString("field"),
+                        labels.optionalString("code"));
             }
         } catch (ProtocolException e) {
             // The edit must be withdrawn nevertheless.
         }
-        return reason == null ? null : Rejection.of(reason);
+        return new Rejection(Reason.read(reason, JsonObject.EMPTY), null, null);
     }
 
     /** Returns the reason of a nack that was made by {@link #rejected}, or null for any other. */

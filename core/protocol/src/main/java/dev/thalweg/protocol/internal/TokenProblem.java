@@ -1,5 +1,8 @@
 package dev.thalweg.protocol.internal;
 
+import dev.thalweg.platform.internal.Reason;
+import org.jspecify.annotations.Nullable;
+
 /** Why a token is rejected. Where possible, status and message are those of Fluid's development service. */
 public enum TokenProblem {
     MISSING(403, "Must provide an authorization token"),
@@ -16,6 +19,7 @@ public enum TokenProblem {
     MISSING_SCOPE(403, "Token missing required scope");
 
     private static final String INVALID = "Invalid token";
+    private static final String INVALID_KEY = "reasonInvalidToken";
     private static final String MISMATCH = "DocumentId and/or TenantId in token claims do not match requested resource";
 
     private final int status;
@@ -45,8 +49,19 @@ public enum TokenProblem {
         return detail.isEmpty() || this != MALFORMED && this != MISSING_SCOPE ? message : message + ": " + detail;
     }
 
-    /** Returns whether another token of the same issuer may be accepted after a rejection with this message. */
-    public static boolean canRetry(String message) {
-        return !message.startsWith(INVALID) && !message.startsWith(UNKNOWN_TENANT.message);
+    /** Returns that message with its key. */
+    public Reason reason(String detail) {
+        return Reason.of(message(detail), key());
+    }
+
+    /** Returns the name of the elements' text for it. */
+    public String key() {
+        return status == 403 ? "reasonForbidden"
+                : this == EXPIRED || this == NOT_YET_VALID ? "reasonSignedOut" : INVALID_KEY;
+    }
+
+    /** Returns whether another token of the same issuer may be accepted after a rejection with this key. */
+    public static boolean canRetry(@Nullable String key) {
+        return !INVALID_KEY.equals(key);
     }
 }

@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import java.util.List;
@@ -92,9 +93,9 @@ public final class TokenRules {
             this(problem, detail, 0, List.of());
         }
 
-        /** Returns the message for the client. */
-        public String message() {
-            return problem.message(detail);
+        /** Returns the reason for the client. */
+        public Reason reason() {
+            return problem.reason(detail);
         }
     }
 

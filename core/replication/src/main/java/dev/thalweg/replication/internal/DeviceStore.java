@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.MemoryJournal;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ public class DeviceStore {
     /** The start of the names of streams with attachments that the service has. The key of the document follows. */
     public static final String BLOB = "stored/blob/";
     /** The failure of documents that were open while their store was cleared. */
-    public static final Failure CLEARED = Failure.permanent(0, "the store was cleared");
+    public static final Failure CLEARED = Failure.permanent(0, Reason.of("the store was cleared", "storeCleared"));
 
     private static final int MAX_KEY = 1_000;
     private static final int CONFLICT = 409;

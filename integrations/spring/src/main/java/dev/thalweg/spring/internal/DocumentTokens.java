@@ -7,6 +7,7 @@ import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.jvm.internal.IssuerClaim;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.protocol.internal.Reasons;
@@ -215,7 +216,7 @@ public final class DocumentTokens {
         // After 403, a device gives up its unsent edits. It must keep them until the user or the tenant is back.
         Tenant tenant = tenants == null ? null : tenants.select(user, tenantId, 401);
         if (tenant != null && tenant.isSuspended()) {
-            throw new Refusal(503, Reasons.suspended());
+            throw new Refusal(Failure.temporary(503, Reasons.suspended()));
         }
         TokenIssuer signer = tenant == null ? issuer : tenant.tokenIssuer();
         DocumentAuthorizer authorizer = tenant == null ? common : common.forTenant(tenant.id());
@@ -264,7 +265,7 @@ public final class DocumentTokens {
                     : preparation.prepare(access.tenantId(), documentId, scopes, use == Use.TOKEN);
             return new Grant(access.tenantId(), access.user(), internal ? scopes : permitted, access.signer());
         } catch (ServiceException e) {
-            throw new Refusal(e.failure().code(), e.failure().message());
+            throw new Refusal(e.failure());
         }
     }
 
@@ -281,16 +282,22 @@ public final class DocumentTokens {
         private static final long serialVersionUID = 1L;
 
         private final int status;
+        private final transient @Nullable Reason reason;
 
         /** Creates one with an HTTP status. */
         public Refusal(int status, String message) {
-            super(message, null, false, false);
-            this.status = status;
+            this(Failure.permanent(status, message));
+        }
+
+        Refusal(Failure cause) {
+            super(cause.message(), null, false, false);
+            status = cause.code();
+            reason = cause.reason();
         }
 
         /** Returns it with the code 401 or 403, or with 503 if the client should try again. */
         public Failure failure() {
-            return new Failure(status, String.valueOf(getMessage()), status == 503, 0);
+            return new Failure(status, String.valueOf(getMessage()), status == 503, 0, reason);
         }
     }
 }

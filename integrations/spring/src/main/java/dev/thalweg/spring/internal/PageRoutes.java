@@ -91,8 +91,8 @@ public final class PageRoutes {
                     grant -> login(request, Objects.requireNonNull(user), grant));
             return json(200, JsonObject.of("token", JsonValue.of(token)));
         } catch (DocumentTokens.Refusal refusal) {
-            return refusal.failure().code() != 403 ? refused(refusal) : json(403, JsonObject.builder()
-                    .put("message", refusal.failure().message()).putIfPresent("userId", userId(request)).build());
+            return refusal.failure().code() != 403 ? refused(refusal)
+                    : json(403, body(refusal).putIfPresent("userId", userId(request)).build());
         }
     }
 
@@ -154,7 +154,12 @@ public final class PageRoutes {
     }
 
     private static ServerResponse refused(DocumentTokens.Refusal refusal) {
-        return json(refusal.failure().code(), JsonObject.of("message", JsonValue.of(refusal.failure().message())));
+        return json(refusal.failure().code(), body(refusal).build());
+    }
+
+    private static JsonObject.Builder body(DocumentTokens.Refusal refusal) {
+        return JsonObject.builder().put("message", refusal.failure().message())
+                .putIfPresent("key", refusal.failure().key());
     }
 
     private String url(ServerRequest request) {

@@ -14,6 +14,7 @@ import dev.thalweg.jvm.internal.client.DocumentOpener;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.internal.MigrationClients;
 import dev.thalweg.protocol.internal.Reasons;
@@ -132,7 +133,8 @@ final class DocumentMigration<T> {
         }
         Subscription _ = container.subscribe(event -> {
             if (event instanceof ContainerEvent.ReconnectScheduled scheduled) {
-                giveUp(container, Failure.temporary(scheduled.reason().code(), scheduled.reason().message()), outcome);
+                Failure cause = scheduled.reason();
+                giveUp(container, new Failure(cause.code(), cause.message(), true, 0, cause.reason()), outcome);
             } else if (container.connectionState() == ConnectionState.CONNECTED) {
                 outcome.succeeded(true);
             }
@@ -187,7 +189,7 @@ final class DocumentMigration<T> {
         if (event instanceof ContainerEvent.Nacked nacked) {
             Nack nack = nacked.nack();
             String rejection = Rejections.reason(nack);
-            return rejection == null ? Failure.temporary(nack.code(), nack.message())
+            return rejection == null ? Failure.temporary(nack.code(), Reason.of(nack.message(), nack.key()))
                     : Failure.permanent(FORBIDDEN, "The edit was rejected: " + rejection);
         }
         return event instanceof ContainerEvent.ConnectionChanged lost && lost.state() == ConnectionState.DISCONNECTED

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** All revocations in memory, so that a token is checked without a query. Thread-safe. */
 public final class Revocations {
     /** The response to a revoked token. */
-    public static final Access.Denied REVOKED = new Access.Denied(403, Reasons.accessRevoked());
+    public static final Access.Denied REVOKED = new Access.Denied(403, Reasons.accessRevoked().sentence(),
+            Reasons.accessRevoked().key());
     /** The response to a token whose user has another role by now. */
     public static final Access.Denied CHANGED = new Access.Denied(401, "Permissions have changed");
 

@@ -186,7 +186,7 @@ final class EmbeddedConnection implements DeltaConnection, Newcomer, Peer {
 
     private static Failure failure(ConnectError error) {
         return new Failure(error.code(), error.message(), !RetryPolicy.isPermanent(error.code()),
-                error.retryAfterSeconds() * 1000);
+                error.retryAfterSeconds() * 1000, error.reason());
     }
 
     // ---- on the loop

@@ -174,7 +174,7 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, Document
             return () -> outcome.succeeded(value);
         } catch (Refusal e) {
             failure = new Failure(e.status(), String.valueOf(e.getMessage()), !RetryPolicy.isPermanent(e.status()),
-                    e.retrySeconds() * 1000.0);
+                    e.retrySeconds() * 1000.0, e.reason());
         } catch (ProtocolException e) {
             failure = Failure.permanent(400, String.valueOf(e.getMessage()));
         } catch (StoreException | StagedObjects.ReadFailure e) {

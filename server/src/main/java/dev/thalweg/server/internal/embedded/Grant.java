@@ -1,6 +1,7 @@
 package dev.thalweg.server.internal.embedded;
 
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.auth.Access;
@@ -34,7 +35,8 @@ record Grant(DocumentAccess access, @Nullable ProgramAccess revocable) {
 
     /** Returns why a connection was closed. Without a token to renew, a revocation is permanent. */
     static Failure failure(Access.Denied denied) {
-        return denied.code() == 503 ? Failure.temporary(0, denied.message()) : Failure.permanent(403, denied.message());
+        return denied.code() == 503 ? Failure.temporary(0, denied.message())
+                : Failure.permanent(403, Reason.of(denied.message(), denied.key()));
     }
 
     /** Throws if the access lacks a scope. */

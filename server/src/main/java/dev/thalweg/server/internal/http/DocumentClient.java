@@ -2,6 +2,7 @@ package dev.thalweg.server.internal.http;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Signal;
@@ -99,10 +100,11 @@ public final class DocumentClient {
             return;
         }
         switch (context.tokens().forDocument(request.token(), request.tenantId(), request.documentId())) {
-            case Access.Denied denied -> refuse(new ConnectError(denied.code(), denied.message()));
+            case Access.Denied denied -> refuse(new ConnectError(denied.code(), denied.message(), 0, denied.key()));
             case Access.Granted granted -> {
                 if (!enter(request.tenantId())) {
-                    refuse(new ConnectError(429, context.full(request.tenantId()), RETRY_SECONDS));
+                    Reason full = context.full(request.tenantId());
+                    refuse(new ConnectError(429, full.sentence(), RETRY_SECONDS, full.key()));
                     return;
                 }
                 peer.authenticated();
@@ -142,7 +144,8 @@ public final class DocumentClient {
             });
             return;
         } catch (Refusal e) {
-            error = new ConnectError(e.status(), String.valueOf(e.getMessage()), RETRY_SECONDS);
+            error = new ConnectError(e.status(), String.valueOf(e.getMessage()), RETRY_SECONDS,
+                    e.reason() == null ? null : e.reason().key());
         } catch (StoreException | ProtocolException | StagedObjects.ReadFailure e) {
             SafeLog.of(DocumentClient.class).log(System.Logger.Level.ERROR, "cannot open " + key, e);
             error = new ConnectError(503, "The stored documents cannot be accessed", RETRY_SECONDS);

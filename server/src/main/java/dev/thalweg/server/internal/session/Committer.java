@@ -1,5 +1,7 @@
 package dev.thalweg.server.internal.session;
 
+import dev.thalweg.platform.internal.Reason;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
@@ -81,9 +83,9 @@ public final class Committer {
      *
      * @param creates whether it wants to create a document
      */
-    public @Nullable String full(String tenantId, boolean creates) {
+    public @Nullable Reason full(String tenantId, boolean creates) {
         String full = store.full();
-        return full == null ? usage.full(tenantId, creates) : full;
+        return full == null ? usage.full(tenantId, creates) : Reasons.busy(full);
     }
 
     /** Returns the quotas and the usage of tenants. */

@@ -3,6 +3,7 @@ package dev.thalweg.server.internal.session;
 import dev.thalweg.container.internal.replica.ContainerSize;
 import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.storage.LoggedMessage;
 import java.util.List;
@@ -49,7 +50,7 @@ final class EditQuota {
             bytes += (message.contents() == null ? 0 : message.contents().text().length())
                     + (message.metadata() == null ? 0 : message.metadata().text().length());
         }
-        String refusal = meter.refusalOfEdits(size(unwritten) + bytes);
+        Reason refusal = meter.refusalOfEdits(size(unwritten) + bytes);
         if (refusal == null) {
             return checks.call();
         }

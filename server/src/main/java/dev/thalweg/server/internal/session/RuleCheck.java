@@ -4,6 +4,7 @@ import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.container.internal.replica.ReplicaSource;
 import dev.thalweg.driver.DocumentService.StoredSummary;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.Limit;
@@ -91,7 +92,7 @@ public final class RuleCheck implements BatchCheck {
         if (!creating.tryAcquire()) {
             return defer(document, "More than " + MAX_CREATING + " new documents are being checked");
         }
-        FutureTask<@Nullable String> task = new FutureTask<>(
+        FutureTask<@Nullable Reason> task = new FutureTask<>(
                 () -> rules.of(document.tenantId(), document.documentId()).checkNew(
                         Replicas.TYPES,
                         new ReplicaSource(document.documentId(), summary, replicas.maxBytes(), new HashMap<>()),
@@ -105,12 +106,12 @@ public final class RuleCheck implements BatchCheck {
         });
         long millis = CREATION_TIME_FACTOR * replicas.limits().get(Limit.CHECK_TIME);
         try {
-            String reason = task.get(millis, TimeUnit.MILLISECONDS);
+            Reason reason = task.get(millis, TimeUnit.MILLISECONDS);
             if (reason == null) {
                 return Decision.ACCEPT;
             }
             RejectionLog.creation(document, Credential.user(author.user()));
-            monitor.rejected(document, reason);
+            monitor.rejected(document, reason.sentence());
             return new Decision.Reject(reason);
         } catch (ExecutionException e) {
             monitor.failed(document, "cannot check the new document " + document, e);

@@ -1,6 +1,7 @@
 package dev.thalweg.server.internal.session;
 
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.ManagedStore;
@@ -155,7 +156,7 @@ public final class StorageMeter {
     }
 
     private synchronized Reservation take(long size, int newDocuments) {
-        String refusal = refusal(size, newDocuments, Amount::used);
+        Reason refusal = refusal(size, newDocuments, Amount::used);
         if (refusal != null) {
             return new Reservation(refusal, () -> {});
         }
@@ -175,7 +176,7 @@ public final class StorageMeter {
     }
 
     /** Returns why edits of some size exceed the quota and its margin, or null if they fit. May measure the store. */
-    public @Nullable String refusalOfEdits(long size) {
+    public @Nullable Reason refusalOfEdits(long size) {
         long margin = margin();
         boolean trusted;
         synchronized (this) {
@@ -193,7 +194,7 @@ public final class StorageMeter {
     }
 
     /** Returns why the quota is used up as far as this node knows, or null. Returns immediately. */
-    public @Nullable String full(boolean creates) {
+    public @Nullable Reason full(boolean creates) {
         refreshIfOld();
         return refusal(1, creates ? 1 : 0, Amount::usedWithoutOverlapping);
     }
@@ -305,14 +306,14 @@ public final class StorageMeter {
         return limits.get(Limit.TENANT_DOCUMENTS, tenantId);
     }
 
-    private synchronized @Nullable String refusal(long size, int newDocuments, ToLongFunction<Amount> used) {
+    private synchronized @Nullable Reason refusal(long size, int newDocuments, ToLongFunction<Amount> used) {
         if (newDocuments > 0 && used.applyAsLong(documents) + newDocuments > maxDocuments()) {
             return Reasons.documentsFull(tenantId, documents.usedBeside(newDocuments, maxDocuments()), maxDocuments());
         }
         return used.applyAsLong(bytes) + size <= maxBytes(0) ? null : noSpaceFor(size);
     }
 
-    private String noSpaceFor(long size) {
+    private Reason noSpaceFor(long size) {
         return Reasons.storageFull(tenantId, bytes.usedBeside(size, maxBytes(0)),
                 limits.get(Limit.TENANT_BYTES, tenantId), size);
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.server.internal.session;
 
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.storage.DocumentStore;
@@ -76,7 +77,7 @@ public final class TenantUsage {
 
     /** Returns the reason why a tenant cannot store more at the moment, or null if it can. Returns immediately. */
     @Nullable
-    String full(String tenantId, boolean creates) {
+    Reason full(String tenantId, boolean creates) {
         StorageMeter meter = meter(tenantId, creates);
         return meter == null ? null : meter.full(creates);
     }

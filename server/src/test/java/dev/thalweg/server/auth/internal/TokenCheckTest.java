@@ -28,7 +28,12 @@ class TokenCheckTest {
     }
 
     private void denies(String token, int code, String message) {
-        assertThat(check.forDocument(token, "t", "d")).isEqualTo(new Access.Denied(code, message));
+        assertThat(check.forDocument(token, "t", "d")).isInstanceOfSatisfying(Access.Denied.class, denied -> {
+            assertThat(denied.code()).isEqualTo(code);
+            assertThat(denied.message()).isEqualTo(message);
+            assertThat(denied.key()).isNotNull();
+            assertThat(denied.canRetry()).isEqualTo(!message.matches("(Invalid token|Unknown tenant).*"));
+        });
     }
 
     @Test

@@ -226,7 +226,7 @@ public final class RejectedUsersBenchmark implements Callable<Integer> {
 
         @Override
         public void deferred(DocumentKey document, String reason) {
-            if (reason.equals(Reasons.outdated())) {
+            if (reason.equals(Reasons.outdated().sentence())) {
                 refusals.incrementAndGet();
             }
         }

@@ -1,7 +1,9 @@
 package dev.thalweg.web.module.internal.js;
 
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSExceptions;
 import org.teavm.jso.JSFunctor;
@@ -44,7 +46,15 @@ public final class Errors {
 
     /** Returns the error with which a promise is rejected. */
     public static JSObject of(Failure failure) {
-        return service(failure.message(), failure.code(), failure.retryable(), failure.retryAfterMillis());
+        return service(failure.message(), failure.code(), failure.retryable(), failure.retryAfterMillis(),
+                Js.out(labelled(Plain.object(), failure)));
+    }
+
+    /** Returns an event or an error with the members by which pages know the cause of its failure. */
+    public static JsonObject labelled(Plain members, Failure failure) {
+        Reason reason = failure.reason();
+        members.put("key", failure.key());
+        return reason == null ? members.build() : reason.addTo(members.put("sentence", reason.sentence()).build());
     }
 
     /** Returns the value that JavaScript code threw, or the error of a Java exception. */
@@ -79,8 +89,9 @@ public final class Errors {
             }""")
     private static native void define(Thrower thrower, CodeOf code);
 
-    @JSBody(params = {"message", "status", "retryable", "after"}, script = """
+    @JSBody(params = {"message", "status", "retryable", "after", "labels"}, script = """
             return Object.assign(new Error(message), { name: 'ThalwegError', code: 'service', status: status,
-              retryable: retryable, retryAfterMillis: after });""")
-    private static native JSObject service(String message, int status, boolean retryable, double after);
+              retryable: retryable, retryAfterMillis: after }, labels);""")
+    private static native JSObject service(String message, int status, boolean retryable, double after,
+            JSObject labels);
 }

@@ -23,6 +23,7 @@ import dev.thalweg.sync.internal.StoredDocument;
 import dev.thalweg.web.module.internal.JsTokens;
 import dev.thalweg.web.module.internal.ServiceOptions;
 import dev.thalweg.web.module.internal.js.AbortOption;
+import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.JsListener;
 import dev.thalweg.web.module.internal.js.JsListeners;
@@ -146,7 +147,8 @@ public final class JsSession {
             events.add(Plain.event("connectionStateChanged").put("state", connectionLabel(state)).build());
             Failure reason = closedBy == null ? endedBy : closedBy;
             if (state == SyncSession.State.CLOSED && reason != null) {
-                events.add(Plain.event("closed").put("status", reason.code()).put("reason", reason.message()).build());
+                events.add(Errors.labelled(
+                        Plain.event("closed").put("status", reason.code()).put("reason", reason.message()), reason));
             }
             ThrowableCollector.forEach(events, event -> dispatch(event, event.equals(events.get(0))));
         }
@@ -228,8 +230,8 @@ public final class JsSession {
             closedBy = failure;
             opened(failure);
         }
-        dispatch(Plain.event("failed").put("message", failure.message()).put("status", failure.code())
-                .put("retryable", failure.retryable()).build());
+        dispatch(Errors.labelled(Plain.event("failed").put("message", failure.message()).put("status", failure.code())
+                .put("retryable", failure.retryable()), failure));
     }
 
     private void reportStore(Failure failure) {

@@ -168,13 +168,17 @@ public final class JsStore {
         return store;
     }
 
+    private static JsonValue keyOf(@Nullable Failure failure) {
+        String key = failure == null ? null : failure.key();
+        return JsonValue.of(key == null ? "" : key);
+    }
+
     /** Makes a store, or none, that of a container of a tenant. */
     public static void assign(@Nullable JsStore store, JsContainer container, String tenant) {
         container.store = store;
         tellBindings(container, tenant, () -> {
             Failure waiting = store == null ? null : store.stored.refusedBlob();
-            return Js.array(List.of(JsonValue.of(waiting == null ? "" : waiting.message()),
-                    JsonValue.of(container.uploads.refusal)));
+            return Js.array(List.of(keyOf(waiting), keyOf(container.uploads.refusal)));
         }, () -> {
             if (store != null) {
                 store.stored.discardRefusedBlobs();

@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.storage.internal.Blobs;
 import java.util.ArrayList;
@@ -220,8 +221,10 @@ public final class StoredBlobs {
 
     /** Keeps a blob that the service has refused among the unsent edits, and reports the failure. */
     void refused(UnsentEdit blob, Failure failure) {
-        UnsentEdit edit = unsent(blob, failure.code(), !isFinal(failure),
-                Reasons.uploadRefused(failure.message()));
+        String key = failure.key();
+        JsonObject labels = Reason.of("", key == null ? "reasonUnsendable" : key).addTo(blob.labels());
+        UnsentEdit edit = unsent(new UnsentEdit(blob.path(), blob.operation(), "", List.of(), labels), failure.code(),
+                !isFinal(failure), Reasons.uploadRefused(failure.message()));
         batches.copy.addUnsent(List.of(edit));
         batches.store.refused(failure(edit));
     }
@@ -251,7 +254,7 @@ public final class StoredBlobs {
 
     /* Later edits must not wait for such a blob. The status alone can also mean too many requests. */
     static boolean exceedsQuota(Failure failure) {
-        return failure.code() == 429 && Reasons.isStorageFull(failure.message());
+        return Reason.STORAGE_FULL.equals(failure.key());
     }
 
     /** Returns the content of an unsent blob in Base64, or null if the edit is no stored blob. */
@@ -312,6 +315,7 @@ public final class StoredBlobs {
         boolean retry = isDeferred(blob);
         int status = ((JsonObject) blob.operation()).get(STATUS) instanceof JsonNumber code ? (int) code.value() : 0;
         return new Failure(status, "other clients cannot read the blob " + blob.path() + (retry ? " yet" : "")
-                + ", because " + blob.reason(), retry, 0);
+                + ", because " + blob.reason(), retry, 0,
+                Reason.read(blob.reason(), blob.labels()));
     }
 }

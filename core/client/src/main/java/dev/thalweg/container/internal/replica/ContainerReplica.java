@@ -188,7 +188,7 @@ public final class ContainerReplica implements Inbound.Interceptor {
             for (Channel channel : store.channels().values()) {
                 if (channel.object() == null || channel.quarantine() != null) {
                     return Reasons.unreadableStructure(channel.path(), channel.attributes().type(),
-                            channel.quarantine());
+                            channel.quarantine()).sentence();
                 }
             }
         }
@@ -481,7 +481,7 @@ public final class ContainerReplica implements Inbound.Interceptor {
                     && container.parts.recent.hasOtherAfter(reference, clientId, first.batchId()), byFirstRules);
             // A batch that is sent again gets only the exact check, so that a wrong forecast cannot hold it up for ever.
             if (problem == null && !isOvertaken(first) && new LateForecast(container, operations, missed).isLate()) {
-                problem = new ReplicaProblem(Kind.OUTDATED, Reasons.outdated());
+                problem = ReplicaProblem.OUTDATED;
             }
         }
 
@@ -516,7 +516,7 @@ public final class ContainerReplica implements Inbound.Interceptor {
                     process(messages.get(i));
                 }
                 if (received.isLate()) {
-                    note(new ReplicaProblem(Kind.OUTDATED, Reasons.outdated()));
+                    note(ReplicaProblem.OUTDATED);
                 }
             } finally {
                 received.check(null);

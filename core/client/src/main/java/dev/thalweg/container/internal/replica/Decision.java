@@ -1,7 +1,7 @@
 package dev.thalweg.container.internal.replica;
 
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Nack;
-import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.Rejections;
@@ -21,7 +21,7 @@ public sealed interface Decision {
 
     /** The author withdraws the batch and gets the reason. */
     record Reject(Rejection rejection) implements Decision {
-        /** Rejects without a field or a code. */
+        /** Rejects with words that pages show as they are. */
         public Reject(String reason) {
             this(Rejection.of(reason));
         }
@@ -38,7 +38,17 @@ public sealed interface Decision {
     }
 
     /** The author keeps the batch, and sends it again after some seconds. */
-    record Defer(String reason, double seconds) implements Decision {}
+    record Defer(Reason cause, double seconds) implements Decision {
+        /** Defers with a sentence for developers. */
+        public Defer(String reason, double seconds) {
+            this(Reasons.busy(reason), seconds);
+        }
+
+        /** Returns the sentence. */
+        public String reason() {
+            return cause.sentence();
+        }
+    }
 
     /** The batch is stored already. Its author finds that out when it has reconnected. */
     record Duplicate(String reason) implements Decision {}
@@ -54,12 +64,12 @@ public sealed interface Decision {
                 : problem.reason().substring(0, maxLength) + "…";
         return switch (problem.kind()) {
             case UNKNOWN -> ACCEPT;
-            case OUTDATED -> new Defer(reason, 0);
+            case OUTDATED -> outdated();
             // A correct client can cause these two by reconnecting, so it must not withdraw the batch.
             case FOREIGN -> new Defer(reason, 5);
             case DUPLICATE -> new Duplicate(reason);
-            case REMOVED -> new Reject(reason);
-            case MALFORMED -> new Reject("The edit is malformed: " + reason);
+            case REMOVED -> new Reject(Reason.of(reason, "reasonRemoved"));
+            case MALFORMED -> new Reject(Reasons.failed("The edit is malformed: " + reason));
         };
     }
 
@@ -70,7 +80,7 @@ public sealed interface Decision {
 
     /** Returns the decision for a batch that must be checked, but needs too much memory for that. */
     static Decision tooLarge(ReplicaTooLarge cause) {
-        return new Reject("The edit is too large to be checked: " + cause.getMessage());
+        return new Reject(Reasons.tooLarge("The edit is too large to be checked: " + cause.getMessage()));
     }
 
     /**
@@ -82,7 +92,7 @@ public sealed interface Decision {
     }
 
     /** Returns the decision for a batch whose check has thrown an exception. */
-    static Decision failed(@Nullable ReplicaBatch batch, String reason) {
+    static Decision failed(@Nullable ReplicaBatch batch, Reason reason) {
         // A check may have failed only because it has applied a batch that is malformed.
         Decision own = of(batch == null ? null : batch.problem());
         return own instanceof Accept ? new Defer(reason, 1) : own;
@@ -103,7 +113,7 @@ public sealed interface Decision {
         return switch (this) {
             case Accept accept -> null;
             case Reject reject -> Rejections.rejected(reject.rejection(), clientSequenceNumber);
-            case Defer defer -> Rejections.tryAgain(defer.reason(), defer.seconds());
+            case Defer defer -> Rejections.tryAgain(defer.cause(), defer.seconds());
             case Duplicate duplicate -> new Nack(-1, 409, Nack.Type.BAD_REQUEST, duplicate.reason(), 0, null);
         };
     }

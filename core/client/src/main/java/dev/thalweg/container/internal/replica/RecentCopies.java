@@ -14,7 +14,6 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * miss a copy. The author can tell when it has caught up.
  */
 final class RecentCopies {
-    private static final ReplicaProblem OUTDATED = new ReplicaProblem(ReplicaProblem.Kind.OUTDATED, Reasons.outdated());
+    private static final ReplicaProblem OUTDATED = ReplicaProblem.OUTDATED;
 
     /**
      * @param removal the latest removal that it names, or 0

@@ -125,7 +125,7 @@ final class ReplicaChecks {
         SharedObject<?, ?> object = channel.object();
         if (object == null || channel.quarantine() != null) {
             return new ReplicaProblem(Kind.UNKNOWN, Reasons.unreadableStructure(String.valueOf(path),
-                    channel.attributes().type(), channel.quarantine()));
+                    channel.attributes().type(), channel.quarantine()).sentence());
         }
         JsonObject edit = operation.edit();
         return edit != null && object.type() instanceof TreeChannelType

@@ -1,7 +1,12 @@
 package dev.thalweg.container.internal.replica;
 
+import dev.thalweg.protocol.internal.Reasons;
+
 /** Why a batch was not applied completely. */
 public record ReplicaProblem(Kind kind, String reason) {
+    /** The problem of the kind {@link Kind#OUTDATED}. */
+    static final ReplicaProblem OUTDATED = new ReplicaProblem(Kind.OUTDATED, Reasons.outdated().sentence());
+
     /** The kinds of problems. If a batch has several, it reports the last of this order. */
     public enum Kind {
         /** Other clients may understand it. The replica has ignored that part, as Thalweg's clients do. */

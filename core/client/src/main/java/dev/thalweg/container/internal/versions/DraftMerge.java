@@ -242,7 +242,7 @@ final class DraftMerge {
             } catch (Throwable e) {
                 container.events.failed(e);
             }
-            report(RejectedEdits.failure(rejection.reason()));
+            report(RejectedEdits.failure(rejection));
         }
     }
 

@@ -4,7 +4,7 @@ import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.LateCheck;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The reasons for which the client itself gives an edit back. Stores of 0.1.0 have only their sentences. */
 public final class ReturnReasons {
-    public static final Rejection PLACE_DELETED = of(Reasons.placeDeleted(), "reasonPlaceDeleted", "place-deleted");
+    public static final Rejection PLACE_DELETED = new Rejection(Reasons.placeDeleted(), null, "place-deleted");
     public static final Rejection DEPENDENT = of("it needs an edit that was rejected", "reasonDependent", null);
     /** For an edit that is still pending. */
     public static final Rejection PENDING = new Rejection("not acknowledged", null, "pending");
@@ -24,7 +24,7 @@ public final class ReturnReasons {
     /** Returns that of a late edit with a code of {@link LateCheck}. */
     public static Rejection late(String code) {
         return switch (code) {
-            case LateCheck.COMMENT -> of(Reasons.placeDeleted(), "reasonPlaceDeleted", code);
+            case LateCheck.COMMENT -> new Rejection(Reasons.placeDeleted(), null, code);
             case LateCheck.WRITE -> of("Another user has changed this value in the meantime", "reasonLateWrite", code);
             case LateCheck.MOVE ->
                     of("Another user has moved or removed this element or its destination", "reasonLateMove", code);

@@ -11,6 +11,7 @@ import dev.thalweg.container.internal.Replay;
 import dev.thalweg.container.internal.device.StoredBlobs;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonNull;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Rejection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -324,9 +325,9 @@ public final class Returns {
     }
 
     /** Reports that an edit in a channel may not have had its intended effect. */
-    public void warn(Channel channel, String reason) {
+    public void warn(Channel channel, Reason reason) {
         if (container.store.watches()) {
-            deleted(UnsentEdits.of(channel.path(), JsonNull.NULL, ReturnReasons.of(reason, "reasonConflict", null)),
+            deleted(UnsentEdits.of(channel.path(), JsonNull.NULL, new Rejection(reason, null, null)),
                     () -> true, present(channel));
             endIfDecided();
         }

@@ -127,7 +127,7 @@ class TabWorkTest {
         tab.open();
         rig.service.advance(1_000);
         assertThat(tab.returned).singleElement().satisfies(work -> {
-            assertThat(work.reason()).isEqualTo(Reasons.placeDeleted());
+            assertThat(work.reason()).isEqualTo(Reasons.placeDeleted().sentence());
             assertThat(work.edits().toString()).contains("leak");
         });
     }

@@ -3,7 +3,7 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.internal.ChangeRecorder;

@@ -3,7 +3,7 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.server.internal.http.history.PastReplicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;

@@ -1,8 +1,10 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.internal.replica.Decision;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Rejection;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +27,7 @@ public final class Rejected extends RuntimeException {
 
     private final @Nullable String field;
     private final String code;
-    private final transient @Nullable Reason known;
+    private final transient Reason reason;
 
     /**
      * Rejects with the words of the application.
@@ -33,25 +35,30 @@ public final class Rejected extends RuntimeException {
      * @param field null for the edited one
      */
     public Rejected(@Nullable String field, String code, String reason) {
-        this(field, code, reason, null);
+        this(field, code, Reason.of(reason, null));
     }
 
     /** Rejects with a reason that pages can word themselves. */
     public Rejected(@Nullable String field, String code, Reason reason) {
-        this(field, code, reason.sentence(), new Reason(reason.sentence(), reason.key(), reason.arguments().stream()
-                .limit(MAX_ARGUMENTS).map(argument -> SafeLog.shorten(argument, MAX_CHARACTERS)).toList()));
-    }
-
-    private Rejected(@Nullable String field, String code, String sentence, @Nullable Reason known) {
-        super(sentence, null, false, false);
+        super(reason.sentence(), null, false, false);
         this.field = field;
         this.code = code;
-        this.known = known;
+        this.reason = reason;
+    }
+
+    /** Returns its sentence and its labels, within the limits of a message. */
+    public Reason reason() {
+        String[] arguments = reason.labels().get("arguments") instanceof JsonArray all
+                ? all.values().stream().limit(MAX_ARGUMENTS)
+                        .map(each -> SafeLog.shorten(((JsonString) each).value(), MAX_CHARACTERS))
+                        .toArray(String[]::new)
+                : new String[0];
+        return Reason.of(SafeLog.shorten(reason.sentence(), MAX_CHARACTERS), reason.key(), arguments);
     }
 
     Decision decision(String edited) {
         String at = field == null ? edited : field;
-        return new Decision.Reject(new Rejection(SafeLog.shorten(String.valueOf(getMessage()), MAX_CHARACTERS),
-                at.isEmpty() ? null : SafeLog.shorten(at, MAX_CHARACTERS), code, known));
+        return new Decision.Reject(
+                new Rejection(reason(), at.isEmpty() ? null : SafeLog.shorten(at, MAX_CHARACTERS), code));
     }
 }

@@ -5,6 +5,7 @@ import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.rules.EditRule;
@@ -210,7 +211,8 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
                     () -> link.prepare(tenant, documentId, scopes));
         }
         if (permitted == null) {
-            throw new ServiceException(Failure.permanent(403, "This record does not exist or has been deleted"));
+            throw new ServiceException(Failure.permanent(403,
+                    Reason.of("This record does not exist or has been deleted", "linkRecordMissing")));
         }
         return permitted;
     }

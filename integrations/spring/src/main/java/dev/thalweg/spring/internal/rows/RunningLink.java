@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.internal.http.rest.DocumentStorage;
 import dev.thalweg.server.storage.DocumentKey;
@@ -109,8 +110,10 @@ public final class RunningLink implements LinkDefinition.Running {
             if (tables.hasKey(document) && !tables.load(List.of(document)).isEmpty()) {
                 throw new IllegalArgumentException("Keys of any characters need RowLink.encodeKeys and documentId",
                         new Rejected(null, Rejected.UNREADABLE,
-                                "This record cannot be shared as '" + document.documentId() + "': " + e.getMessage()
-                                        + (encodesKeys ? "" : ". Its link needs the option encodeKeys")));
+                                Reason.of("This record cannot be shared as '" + document.documentId() + "': "
+                                        + e.getMessage()
+                                        + (encodesKeys ? "" : ". Its link needs the option encodeKeys"),
+                                        "linkUnreadable")));
             }
         }
     }

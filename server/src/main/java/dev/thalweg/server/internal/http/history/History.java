@@ -197,6 +197,7 @@ public final class History {
     }
 
     private static Refusal refusal(HistoryException e) {
-        return new Refusal(e.status(), String.valueOf(e.getMessage()), e.status() == 503 ? RETRY_SECONDS : 0);
+        return new Refusal(e.status(), String.valueOf(e.getMessage()), e.status() == 503 ? RETRY_SECONDS : 0,
+                e.failure().reason());
     }
 }

@@ -50,7 +50,7 @@ public record Restores(BiFunction<TokenClaims, Timers, ServiceFactory> clients) 
             Exception cause = unexpected.get();
             if (cause == null && e.getCause() instanceof ServiceException refused) {
                 Failure failure = refused.failure();
-                throw new Refusal(failure.code() < 400 ? 503 : failure.code(), failure.message());
+                throw new Refusal(failure.code() < 400 ? 503 : failure.code(), failure.message(), 0, failure.reason());
             }
             throw new StoreException("cannot restore " + request.documentId(), cause == null ? e : cause);
         } catch (InterruptedException e) {

@@ -139,7 +139,7 @@ public final class BodyReader {
             releaseHead.run();
             admit();
         } catch (Refusal e) {
-            reject(RestResponse.error(e.status(), String.valueOf(e.getMessage())));
+            reject(RestResponse.error(e.status(), String.valueOf(e.getMessage()), e.reason()));
         }
     }
 

@@ -154,8 +154,9 @@ public final class DocumentStorage {
                     summaries.readWithoutAttachments(summaries.commit(scribe.latest()).tree()));
             switch (rules.checkNew(key, first, author)) {
                 case Decision.Accept accept -> {}
-                case Decision.Reject reject -> throw new Refusal(Rules.REJECTED_DOCUMENT, reject.reason());
-                case Decision.Defer defer -> throw new Refusal(503, defer.reason(), (int) defer.seconds());
+                case Decision.Reject reject -> throw new Refusal(Rules.REJECTED_DOCUMENT, reject.rejection().cause());
+                case Decision.Defer defer -> throw new Refusal(503, defer.reason(), (int) defer.seconds(),
+                        defer.cause());
                 case Decision.Duplicate duplicate -> throw new Refusal(409, duplicate.reason());
             }
         }

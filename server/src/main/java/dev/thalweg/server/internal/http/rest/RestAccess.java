@@ -1,6 +1,7 @@
 package dev.thalweg.server.internal.http.rest;
 
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.TokenProblem;
@@ -59,7 +60,7 @@ public final class RestAccess {
 
     private static TokenClaims writing(TokenClaims claims) throws Refusal {
         if (!claims.allows(Scopes.WRITE)) {
-            throw new Refusal(403, TokenProblem.MISSING_SCOPE.message(Scopes.WRITE));
+            throw new Refusal(403, TokenProblem.MISSING_SCOPE.reason(Scopes.WRITE));
         }
         return claims;
     }
@@ -67,10 +68,10 @@ public final class RestAccess {
     /* A token for one document may have been passed on, so it says nothing about the others. */
     private static TokenClaims managing(TokenClaims claims, @Nullable String document) throws Refusal {
         if (!claims.allows(Scopes.MANAGE)) {
-            throw new Refusal(403, TokenProblem.MISSING_SCOPE.message(Scopes.MANAGE));
+            throw new Refusal(403, TokenProblem.MISSING_SCOPE.reason(Scopes.MANAGE));
         }
         if (!claims.documentId().isEmpty() && !claims.documentId().equals(document)) {
-            throw new Refusal(403, TokenProblem.WRONG_DOCUMENT.message(claims.documentId()));
+            throw new Refusal(403, TokenProblem.WRONG_DOCUMENT.reason(claims.documentId()));
         }
         return claims;
     }
@@ -78,7 +79,7 @@ public final class RestAccess {
     private static TokenClaims localFirst(TokenClaims claims, boolean writes) throws Refusal {
         Failure refusal = SyncRequests.refusal(claims, writes);
         if (refusal != null) {
-            throw new Refusal(refusal.code(), refusal.message());
+            throw new Refusal(refusal.code(), refusal.message(), 0, refusal.reason());
         }
         return claims;
     }
@@ -95,7 +96,8 @@ public final class RestAccess {
                 && tokens.validate(token(request), tenantId,
                         null) instanceof TokenValidation.Invalid(TokenError.WrongTenant wrong)) {
             // Levee verifies the signature with the key of the requested tenant, so this is an invalid token.
-            throw new Refusal(401, "Invalid token signature: the token is for the tenant " + wrong.tenantId());
+            throw new Refusal(401, Reason.of("Invalid token signature: the token is for the tenant " + wrong.tenantId(),
+                    TokenProblem.BAD_SIGNATURE.key()));
         }
         return granted(access);
     }
@@ -138,7 +140,7 @@ public final class RestAccess {
     private static TokenClaims granted(Access access) throws Refusal {
         return switch (access) {
             case Access.Granted granted -> granted.claims();
-            case Access.Denied denied -> throw new Refusal(denied.code(), denied.message());
+            case Access.Denied denied -> throw new Refusal(denied.code(), Reason.of(denied.message(), denied.key()));
         };
     }
 

@@ -2,7 +2,8 @@ package dev.thalweg.server.internal.http.rest;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.server.auth.Access;
+import dev.thalweg.platform.internal.Reason;
+import dev.thalweg.protocol.internal.TokenProblem;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,16 @@ public record RestResponse(int status, String body, @Nullable String tag, int re
     }
 
     public static RestResponse error(int status, String message) {
-        return new RestResponse(status, body(status, message).build().toJson(), null);
+        return error(status, message, null);
+    }
+
+    /** For a rejected token, it includes whether the client should use another one. */
+    static RestResponse error(int status, String message, @Nullable Reason reason) {
+        JsonObject.Builder body = body(status, message);
+        if (status == 401) {
+            body.put("canRetry", TokenProblem.canRetry(reason == null ? null : reason.key()));
+        }
+        return new RestResponse(status, labelled(body, reason), null);
     }
 
     /** Returns the response to a request for which there is no route, also in the form of Levee. */
@@ -58,14 +68,13 @@ public record RestResponse(int status, String body, @Nullable String tag, int re
                 .put("errors", JsonObject.of("detail", JsonValue.of(text))).build().toJson(), null);
     }
 
-    /**
-     * Returns the members of every error response. For a rejected token they include whether the client should use
-     * another one.
-     */
-    public static JsonObject.Builder body(int status, String message) {
-        JsonObject.Builder body = JsonObject.builder().put("code", status).put("message", message).put("error",
+    private static JsonObject.Builder body(int status, String message) {
+        return JsonObject.builder().put("code", status).put("message", message).put("error",
                 LeveeDialect.error(message));
-        return status == 401 ? body.put("canRetry", new Access.Denied(status, message).canRetry()) : body;
+    }
+
+    private static String labelled(JsonObject.Builder body, @Nullable Reason reason) {
+        return (reason == null ? body.build() : reason.write(body.build())).toJson();
     }
 
     /**
@@ -74,7 +83,11 @@ public record RestResponse(int status, String body, @Nullable String tag, int re
      * @param seconds after which the client can retry; Fluid's drivers read it from the body
      */
     public static RestResponse busy(int status, String message, int seconds) {
-        return new RestResponse(status, JsonObject.builder().put("code", status).put("message", message)
-                .put("retryAfter", seconds).build().toJson(), null, seconds);
+        return busy(status, message, seconds, null);
+    }
+
+    static RestResponse busy(int status, String message, int seconds, @Nullable Reason reason) {
+        return new RestResponse(status, labelled(JsonObject.builder().put("code", status).put("message", message)
+                .put("retryAfter", seconds), reason), null, seconds);
     }
 }

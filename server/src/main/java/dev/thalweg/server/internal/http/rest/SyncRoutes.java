@@ -77,7 +77,7 @@ public final class SyncRoutes {
             ask(new Call(new DocumentKey(claims.tenantId(), claims.documentId()), exchange, workers), route.request(),
                     SyncRequests.from(Credential.user(claims), route.hasBody() ? request.json() : JsonObject.EMPTY));
         } catch (Refusal e) {
-            exchange.respond(error(Failure.permanent(e.status(), String.valueOf(e.getMessage()))));
+            exchange.respond(error(new Failure(e.status(), String.valueOf(e.getMessage()), false, 0, e.reason())));
         } catch (ProtocolException e) {
             exchange.respond(error(Failure.permanent(400, String.valueOf(e.getMessage()))));
         }

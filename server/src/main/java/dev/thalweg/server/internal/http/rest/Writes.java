@@ -1,5 +1,7 @@
 package dev.thalweg.server.internal.http.rest;
 
+import dev.thalweg.platform.internal.Reason;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.internal.session.Committer;
 import dev.thalweg.server.internal.session.Reservation;
 import dev.thalweg.server.internal.session.TenantUsage;
@@ -28,7 +30,8 @@ final class Writes {
 
     /** Throws if the store is full. */
     void requireStore() throws Refusal {
-        refuseFor(committer.full());
+        String full = committer.full();
+        refuseFor(full == null ? null : Reasons.busy(full));
     }
 
     /** Throws if the quota of a tenant does not permit it to store more. */
@@ -53,9 +56,9 @@ final class Writes {
         }
     }
 
-    private static void refuseFor(@Nullable String reason) throws Refusal {
+    private static void refuseFor(@Nullable Reason reason) throws Refusal {
         if (reason != null) {
-            throw new Refusal(429, reason, QUOTA_SECONDS);
+            throw new Refusal(429, reason.sentence(), QUOTA_SECONDS, reason);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.thalweg.server.internal.http.socket;
 
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.auth.internal.OpenConnections;
@@ -85,7 +86,7 @@ public record SocketContext(ResourceLimits limits, Budgets budgets, TokenCheck t
     }
 
     /** Returns the reason for rejecting a WebSocket above the limit. */
-    public String full(String tenant) {
+    public Reason full(String tenant) {
         return Reasons.tooManyConnections(budgets.sockets().of(tenant));
     }
 }

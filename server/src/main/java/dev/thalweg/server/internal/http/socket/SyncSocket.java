@@ -169,7 +169,7 @@ public final class SyncSocket {
             return;
         }
         if (!context.enter(claims.tenantId())) {
-            peer.close(TRY_AGAIN_LATER, context.full(claims.tenantId()));
+            peer.close(TRY_AGAIN_LATER, context.full(claims.tenantId()).sentence());
             return;
         }
         tenant = claims.tenantId();

@@ -6,6 +6,7 @@ import dev.thalweg.jvm.FullQuota;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -33,7 +34,8 @@ public final class ServiceCalls {
         // The client would otherwise send the edit again until there is space.
         var _ = document.onDeferredEdit(edit -> {
             if (edit != null && FullQuota.of(edit).isPresent()) {
-                refused.completeExceptionally(new ServiceException(Failure.permanent(429, edit.reason())));
+                refused.completeExceptionally(
+                        new ServiceException(Failure.permanent(429, Reason.of(edit.reason(), edit.key()))));
             }
         });
         document.edit(change);

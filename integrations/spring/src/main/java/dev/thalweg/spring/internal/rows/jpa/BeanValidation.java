@@ -1,7 +1,7 @@
 package dev.thalweg.spring.internal.rows.jpa;
 
 import dev.thalweg.jvm.tree.internal.RecordField;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.spring.internal.rows.Author;
 import dev.thalweg.spring.internal.rows.Rejected;
 import dev.thalweg.spring.internal.rows.model.Difference;
@@ -122,7 +122,7 @@ public final class BeanValidation {
             arguments.add(fieldOf(violation, edit));
             arguments.add(message);
         }
-        return new Reason(String.join("; ", parts), "linkRowInvalid", arguments);
+        return Reason.of(String.join("; ", parts), "linkRowInvalid", arguments.toArray(String[]::new));
     }
 
     /* An entity does not tell its row, so this is the one with the invalid value. Those that are written come first. */

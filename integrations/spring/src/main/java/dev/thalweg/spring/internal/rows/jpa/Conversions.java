@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows.jpa;
 
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.spring.internal.rows.Rejected;
 import dev.thalweg.spring.internal.rows.RowStore;
 import dev.thalweg.spring.internal.rows.model.Difference;

@@ -1,8 +1,8 @@
 package dev.thalweg.spring.internal.rows.model;
 
 import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Client;
-import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.spring.internal.rows.Rejected;
 import java.util.ArrayList;
 import java.util.List;

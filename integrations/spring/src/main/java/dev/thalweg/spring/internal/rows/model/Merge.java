@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows.model;
 
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.spring.internal.rows.Author;
 import dev.thalweg.spring.internal.rows.Rejected;
 import dev.thalweg.spring.internal.rows.restore.DeletedRows;

@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows.model;
 
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.spring.internal.rows.Rejected;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;

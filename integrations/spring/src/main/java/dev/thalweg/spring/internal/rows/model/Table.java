@@ -4,7 +4,7 @@ import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.jvm.tree.internal.Leaf;
 import dev.thalweg.jvm.tree.internal.RecordClass;
 import dev.thalweg.jvm.tree.internal.RecordField;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.spring.internal.rows.LinkDefinition;
 import dev.thalweg.spring.internal.rows.Rejected;
 import dev.thalweg.spring.internal.rows.text.HtmlText;

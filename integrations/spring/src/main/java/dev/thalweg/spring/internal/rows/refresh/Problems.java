@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal.rows.refresh;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.internal.session.FailureLog;
 import dev.thalweg.server.storage.StoreException;
@@ -36,10 +37,10 @@ public final class Problems {
         if (cause instanceof ServiceException) {
             failure = Failure.temporary(503, Reasons.documentUnavailable());
         } else if (Failures.isTransient(cause)) {
-            failure = Failure.temporary(503, LinkedTables.UNAVAILABLE);
+            failure = Failure.temporary(503, Reasons.busy(LinkedTables.UNAVAILABLE));
         } else {
-            failure = Failure.permanent(UNREADABLE, Failures.cause(cause, Rejected.class).map(Rejected::getMessage)
-                    .orElse("This record cannot be read from the database"));
+            failure = Failure.permanent(UNREADABLE, Failures.cause(cause, Rejected.class).map(Rejected::reason)
+                    .orElse(Reason.of("This record cannot be read from the database", "linkUnreadable")));
         }
         Problem earlier = problems.put(subject.toString(), new Problem(failure.message(), System.nanoTime()));
         if (earlier == null || !earlier.reason.equals(failure.message())) {

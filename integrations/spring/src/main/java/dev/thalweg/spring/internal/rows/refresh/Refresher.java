@@ -1,7 +1,6 @@
 package dev.thalweg.spring.internal.rows.refresh;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
@@ -11,6 +10,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.ServerException;
@@ -65,7 +65,8 @@ public final class Refresher {
     }
 
     /** The reason with which the owner of a document rejects a refresh that does not fit its own record. */
-    public static final String OTHER_RECORD = "The owner of this document has another version of its record";
+    public static final Reason OTHER_RECORD = Reason.of(
+            "The owner of this document has another version of its record", "reasonFormChanged");
 
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     /* Users can add names to a schema. */
@@ -273,7 +274,9 @@ public final class Refresher {
             try {
                 return merge(client, form, removal);
             } catch (ServiceException e) {
-                if (e.failure().equals(RejectedEdits.failure(OTHER_RECORD))) {
+                // For 0.1.0: such an owner sends only the sentence.
+                if (Objects.equals(e.failure().key(), OTHER_RECORD.key())
+                        || e.failure().message().endsWith(OTHER_RECORD.sentence())) {
                     break;
                 } else if (e.failure().code() != 409) {
                     throw e;

@@ -6,7 +6,9 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.restore.internal.Omissions;
 import dev.thalweg.restore.internal.RestoreRefused;
@@ -136,7 +138,9 @@ public final class LinkRestore implements LinkedParts {
             rows = new RestoredRows(earlier, present, before, scope, tables.store,
                     tables.deletedRows(form.document(), container.sequenceNumber(), widened));
         } catch (RuntimeException e) {
-            throw Failures.isTransient(e) ? new RestoreRefused(503, LinkedTables.UNAVAILABLE) : e;
+            throw Failures.isTransient(e)
+                    ? new RestoreRefused(Failure.permanent(503, Reasons.busy(LinkedTables.UNAVAILABLE)))
+                    : e;
         }
         rows.omitted.forEach(each -> omit.accept(each.reason(tree.part)));
         plan = new Plan(earlier, before, rows);
@@ -146,7 +150,8 @@ public final class LinkRestore implements LinkedParts {
         } catch (RuntimeException e) {
             // A constructor can check several values together.
             LOG.log(Level.DEBUG, "The record refuses the values of a restore", e);
-            throw new RestoreRefused(403, "This form does not fit its record");
+            throw new RestoreRefused(
+                    Failure.permanent(403, Reason.of("This form does not fit its record", "linkNotSaved")));
         }
         tree.in(container).root().update(old -> record);
     }

@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows.restore;
 
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.restore.internal.Omissions;
 import dev.thalweg.spring.internal.rows.model.Row;
 import org.jspecify.annotations.Nullable;

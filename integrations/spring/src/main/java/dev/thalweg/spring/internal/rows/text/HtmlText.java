@@ -3,7 +3,7 @@ package dev.thalweg.spring.internal.rows.text;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.internal.markup.Boundaries;
 import dev.thalweg.richtext.internal.markup.BrokenTag;
@@ -75,9 +75,12 @@ public final class HtmlText implements TextFormat {
                 case UNPAIRED -> "it would leave " + tag + " without the tag that begins its section."
                         + " Keep that tag in its place, or delete the whole section at once";
             };
-            return broken.damage() == BrokenTag.Damage.DISPLACED
-                    ? new Rejected(name, Rejected.INVALID, Reason.of(sentence, "linkTemplateTag", source))
-                    : new Rejected(name, Rejected.INVALID, sentence);
+            String key = switch (broken.damage()) {
+                case DISPLACED -> "linkTemplateTag";
+                case ESCAPED -> "linkTagEscaped";
+                case UNPAIRED -> "linkTagUnpaired";
+            };
+            return new Rejected(name, Rejected.INVALID, Reason.of(sentence, key, source));
         }
 
         @Override

@@ -4,7 +4,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.rules.Change;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;

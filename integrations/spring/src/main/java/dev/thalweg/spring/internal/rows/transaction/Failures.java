@@ -1,7 +1,7 @@
 package dev.thalweg.spring.internal.rows.transaction;
 
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.platform.internal.Throwables;
-import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.spring.internal.rows.Rejected;
 import dev.thalweg.spring.internal.rows.model.Difference;
 import java.sql.SQLException;

@@ -1,0 +1,72 @@
+package dev.thalweg.platform.internal;
+
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why an edit or a request has failed. Thalweg's clients and pages go by its key, and others show its sentence.
+ *
+ * @param labels {@code key} and {@code arguments} if Thalweg has worded it, nothing if the application has, and
+ *               {@code unlabelled} if its source does not tell
+ */
+public record Reason(String sentence, JsonObject labels) {
+    public static final String STORAGE_FULL = "reasonStorageFull";
+    public static final String DOCUMENTS_FULL = "reasonDocumentsFull";
+    public static final String CONNECTIONS_FULL = "reasonConnectionsFull";
+    public static final String CONCURRENT = "reasonConcurrent";
+    public static final String MISSING_BYTES = "reasonMissingBytes";
+
+    /**
+     * Returns a reason.
+     *
+     * @param key       the name of the elements' text, such as {@code linkInUse}, or null to show the sentence
+     * @param arguments the values that this text needs
+     */
+    public static Reason of(String sentence, @Nullable String key, String... arguments) {
+        return new Reason(sentence, key == null ? JsonObject.EMPTY
+                : JsonObject.of("key", JsonValue.of(key), "arguments", JsonArray.ofStrings(List.of(arguments))));
+    }
+
+    /** Returns the reason of a message that {@link #write} or another service has made. */
+    public static Reason read(String sentence, JsonObject message) {
+        if (message.get("key") instanceof JsonString key && message.get("arguments") instanceof JsonArray arguments) {
+            return new Reason(sentence, JsonObject.of("key", key, "arguments", arguments));
+        }
+        return new Reason(sentence,
+                message.has("verbatim") ? JsonObject.EMPTY : JsonObject.of("unlabelled", JsonValue.of(true)));
+    }
+
+    /**
+     * Returns the key of a quota that a refusal with the status 429 names, or null. 0.1.0 sends no keys, and has stored
+     * these sentences with the blobs that wait for space.
+     */
+    public static @Nullable String quotaIn(String message) {
+        return message.contains(" bytes; its quota is ") ? STORAGE_FULL
+                : message.contains(" documents; its quota is ") ? DOCUMENTS_FULL
+                        : message.contains("Too many connections: ") ? CONNECTIONS_FULL : null;
+    }
+
+    /** Returns its key, or null. */
+    public @Nullable String key() {
+        return labels.get("key") instanceof JsonString key ? key.value() : null;
+    }
+
+    /** Returns an object with the labels, too. */
+    public JsonObject addTo(JsonObject members) {
+        JsonObject all = members;
+        for (int i = 0; i < labels.size(); i++) {
+            all = all.with(labels.name(i), labels.value(i));
+        }
+        return all;
+    }
+
+    /** Returns a message with the members that {@link #read} needs. */
+    public JsonObject write(JsonObject message) {
+        return labels.size() == 0 ? message.with("verbatim", JsonValue.of(true))
+                : key() == null ? message : addTo(message);
+    }
+}
