@@ -16,8 +16,10 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +39,9 @@ final class ReturnedPiece {
     /* It stays the same object for as long as the state has the same list of edits. */
     private @Nullable ReturnedWork<Container> work;
     private List<UnsentEdit> edits = List.of();
+    /* A list of the state's edits, and those with each id in it. A status asks all items whenever the document changes. */
+    private List<UnsentEdit> indexed = List.of();
+    private final Map<String, List<UnsentEdit>> byId = new HashMap<>();
 
     ReturnedPiece(ReturnedStates list, ReturnedState state, ContainerRuntime origin) {
         this.list = list;
@@ -64,6 +69,15 @@ final class ReturnedPiece {
         return work;
     }
 
+    private Map<String, List<UnsentEdit>> byId() {
+        if (indexed != state.edits) {
+            indexed = state.edits;
+            byId.clear();
+            indexed.forEach(edit -> byId.computeIfAbsent(edit.id(), id -> new ArrayList<>()).add(edit));
+        }
+        return byId;
+    }
+
     /* An edit can lose its place, and then be withdrawn with its transaction. */
     private static List<UnsentEdit> withoutDoubles(List<UnsentEdit> all) {
         Set<String> withdrawn = new HashSet<>();
@@ -80,10 +94,12 @@ final class ReturnedPiece {
     private final class Item implements ReturnedItem {
         private final List<UnsentEdit> own;
         private final UnsentEdit cause;
+        private final Set<String> ids = new LinkedHashSet<>();
 
         Item(List<UnsentEdit> own) {
             this.own = List.copyOf(own);
             cause = ReturnedItems.cause(own);
+            own.forEach(edit -> ids.add(edit.id()));
         }
 
         @Override
@@ -141,23 +157,19 @@ final class ReturnedPiece {
 
         @Override
         public void dismiss() {
-            list.replace(state, select(false));
-        }
-
-        /* Returns the edits that the work still has of this item, or its other ones. */
-        private List<UnsentEdit> select(boolean mine) {
-            Set<String> ids = new HashSet<>();
-            own.forEach(edit -> ids.add(edit.id()));
-            List<UnsentEdit> selected = new ArrayList<>(state.edits);
-            selected.removeIf(edit -> ids.contains(edit.id()) != mine);
-            return selected;
+            ids.forEach(byId()::remove);
+            indexed = new ArrayList<>(state.edits);
+            indexed.removeIf(edit -> ids.contains(edit.id()));
+            list.replace(state, indexed);
         }
 
         private @Nullable List<Runnable> repetition() {
             ContainerRuntime container = list.container();
             List<Runnable> tasks = new ArrayList<>();
             Map<PlacingKernel, List<EditPlace>> trees = new LinkedHashMap<>();
-            for (UnsentEdit edit : select(true)) {
+            List<UnsentEdit> present = new ArrayList<>();
+            ids.forEach(id -> present.addAll(byId().getOrDefault(id, List.of())));
+            for (UnsentEdit edit : present) {
                 JsonObject labels = edit.labels();
                 if (labels.has(UnsentEdits.SETTLED)) {
                     continue;
