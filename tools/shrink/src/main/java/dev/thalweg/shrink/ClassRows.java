@@ -20,11 +20,9 @@ import java.util.TreeSet;
 final class ClassRows {
     /** Metadata about nested classes, which no program uses. */
     private static final Set<String> LEFT_OUT = Set.of("enclosingClass", "declaringClass", "simpleName");
-    private static final String THROWABLE = "jl_Throwable";
 
     private final ClassTable classes;
     private final Node first;
-    private final boolean allNames;
     private final Set<String> read = new HashSet<>();
     /** The methods and fields that the program accesses. */
     private final Set<String> members = new HashSet<>();
@@ -33,15 +31,13 @@ final class ClassRows {
     /** The modifier bits that the program reads; {@code 0} for none. */
     private int modifiers;
 
-    private ClassRows(ClassTable classes, boolean allNames) {
+    private ClassRows(ClassTable classes) {
         this.classes = classes;
-        this.allNames = allNames;
         first = classes.statements().get(0);
     }
 
-    /** @param allNames whether other classes than exceptions keep the names that {@code Object.toString} would show */
-    static void rewrite(Node program, ClassTable classes, boolean allNames) {
-        ClassRows rows = new ClassRows(classes, allNames);
+    static void rewrite(Node program, ClassTable classes) {
+        ClassRows rows = new ClassRows(classes);
         rows.reads(program);
         rows.write();
         classes.statements().forEach(Node::detach);
@@ -111,7 +107,7 @@ final class ClassRows {
         Node names = IR.arraylit();
         Node initializers = IR.arraylit();
         for (Row row : classes.rows().values()) {
-            if (row.name() != null && row.packageName() != null && keepsName(row)) {
+            if (row.name() != null && row.packageName() != null) {
                 names.addChildToBack(row.type().cloneTree());
                 names.addChildToBack(row.name());
                 names.addChildToBack(row.packageName());
@@ -132,15 +128,11 @@ final class ClassRows {
         Set<String> needed = new HashSet<>();
         for (Row row : classes.rows().values()) {
             String type = row.type().getString();
-            if (keepsName(row) || named.contains(type) || !row.initializer().isNumber()) {
+            if (row.name() != null || named.contains(type) || !row.initializer().isNumber()) {
                 needed.addAll(classes.lineage(type));
             }
         }
         return needed;
-    }
-
-    private boolean keepsName(Row row) {
-        return row.name() != null && (allNames || classes.lineage(row.type().getString()).contains(THROWABLE));
     }
 
     private int modifiers(Row row) {

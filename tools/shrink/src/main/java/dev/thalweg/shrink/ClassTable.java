@@ -186,6 +186,13 @@ final class ClassTable {
         return firstValues.getOrDefault(field, "");
     }
 
+    /** Removes the names that only {@code Object.toString} would show: those of all classes but exceptions. */
+    void forgetNames() {
+        rows.replaceAll((type, row) -> lineage(type).contains("jl_Throwable") ? row
+                : new Row(row.type, null, null, row.parent, row.interfaces, row.modifiers, row.initializer,
+                        row.methods));
+    }
+
     /** Removes a class that was merged into another one. */
     void remove(String type) {
         rows.remove(type);

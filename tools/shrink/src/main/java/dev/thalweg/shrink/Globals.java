@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The functions and variables at the top level of a program, and their uses. Scopes do not matter, because the Closure
- * Compiler gives no local variable the name of a global one.
+ * The functions and variables at the top level of a program, and their uses. Scopes do not matter, because neither TeaVM
+ * nor the Closure Compiler gives a local variable the name of a global one.
  */
 final class Globals {
     private final Node program;
@@ -40,6 +40,10 @@ final class Globals {
     /** Returns the declared names whose child is an arrow function. */
     List<Node> arrows() {
         return arrows;
+    }
+
+    boolean contains(String name) {
+        return declarations.containsKey(name);
     }
 
     /** Returns the other occurrences of a declared name, including assignments to it. */

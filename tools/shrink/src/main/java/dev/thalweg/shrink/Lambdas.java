@@ -10,13 +10,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
  * Replaces the classes that have one virtual method by one class, whose objects hold the function of that method:
- * {@code new C(a, b)} becomes {@code $$lambda(C_run, a, b)}. These are most classes of a program.
+ * {@code new C(a, b)} becomes {@code $$lambda(C_run, a, b)}. These are most classes of a program. The function
+ * gets the values of the fields as its first arguments.
  */
 /*
  * The shared class is in classes.js. Its method stands for run, accept, apply and others, so these get its name in the
@@ -26,21 +28,30 @@ import java.util.regex.Pattern;
 final class Lambdas {
     /** The function that creates an object of the shared class. */
     static final String FACTORY = "$$lambda";
-    private static final String SHARED = "$$Lambda";
     private static final String METHOD = "$$invoke";
     /* The shared method passes on four arguments. */
     private static final Pattern WRAPPER = Pattern.compile("\\$rt_wrapFunction[0-4]");
+    private static final int MAX_CAPTURES = 4;
 
     private final ClassTable classes;
     private final Mentions mentions;
-    /** The fields of the shared class that hold captured values. */
-    private final List<String> captures;
-    private final Map<String, String> renamed = new HashMap<>();
+    /** The functions that are never replaced, by name. */
+    private final Map<String, Node> functions = new HashMap<>();
+    /** How often each variable and member occurs in the program and the table, declarations included. */
+    private final Map<String, Integer> occurrences = new HashMap<>();
 
     private Lambdas(Node program, ClassTable classes) {
         this.classes = classes;
         mentions = new Mentions(program, classes);
-        captures = classes.fields(SHARED).subList(1, classes.fields(SHARED).size());
+        new Globals(program).arrows().forEach(name -> functions.put(name.getString(), Trees.first(name)));
+        functions.keySet().removeAll(Temporaries.assigned(program));
+        count(program);
+        classes.rows().values().forEach(row -> count(row.methods()));
+    }
+
+    private void count(Node tree) {
+        Trees.find(tree, node -> node.isName() || Trees.isMember(node))
+                .forEach(node -> occurrences.merge(node.getString(), 1, Integer::sum));
     }
 
     static void rewrite(Node program, ClassTable classes) {
@@ -51,11 +62,12 @@ final class Lambdas {
                 byMethod.computeIfAbsent(Trees.first(row.methods()).getString(), _ -> new ArrayList<>()).add(row);
             }
         }
+        Map<String, String> renamed = new HashMap<>();
         for (String method : pass.compatible(byMethod)) {
-            pass.renamed.put(method, METHOD);
+            renamed.put(method, METHOD);
             byMethod.getOrDefault(method, List.of()).forEach(pass::replace);
         }
-        classes.rename(program, pass.renamed);
+        classes.rename(program, renamed);
     }
 
     private boolean fits(Row row) {
@@ -65,11 +77,20 @@ final class Lambdas {
             return false;
         }
         Node wrapped = Trees.last(row.methods());
-        int fields = classes.fields(type).size();
+        List<String> fields = classes.passedFields(type);
         return wrapped.isCall() && Trees.first(wrapped).isName()
                 && WRAPPER.matcher(Trees.first(wrapped).getString()).matches()
-                && fields <= captures.size() && classes.passedFields(type).size() == fields
-                && mentions.checkedInterfaces(row).isEmpty();
+                && fields.size() <= MAX_CAPTURES && fields.size() == classes.fields(type).size()
+                && mentions.checkedInterfaces(row).isEmpty() && hasSoleAccess(Trees.last(wrapped), fields);
+    }
+
+    /* Returns whether a function is called only through its row, and nothing else uses the fields. */
+    private boolean hasSoleAccess(Node name, List<String> fields) {
+        Node function = name.isName() ? functions.get(name.getString()) : null;
+        List<Node> reads = function == null ? null : Captures.reads(function, fields);
+        // The declaration and the constructor function have the other occurrences.
+        return reads != null && occurrences.getOrDefault(name.getString(), 0) == 2
+                && fields.stream().mapToInt(field -> occurrences.getOrDefault(field, 0) - 1).sum() == reads.size();
     }
 
     /* Returns methods of which no class has two. Those that replace more classes take precedence. */
@@ -95,13 +116,17 @@ final class Lambdas {
 
     private void replace(Row row) {
         String type = row.type().getString();
-        List<String> fields = classes.passedFields(type);
-        for (int i = 0; i < fields.size(); i++) {
-            renamed.put(fields.get(i), captures.get(i));
+        Node name = Trees.last(Trees.last(row.methods()));
+        Node function = Objects.requireNonNull(functions.get(name.getString()));
+        Captures.rewrite(function, classes.passedFields(type));
+        Node forwardee = Captures.forwardee(function);
+        // Functions of the runtime can have optional parameters.
+        if (forwardee != null && functions.containsKey(forwardee.getString())
+                && !forwardee.getString().startsWith("$")) {
+            name = forwardee;
         }
         for (Node creation : mentions.creations(type)) {
-            Node call = IR.call(IR.name(FACTORY), Trees.last(Trees.last(row.methods())).cloneTree())
-                    .srcrefTree(creation);
+            Node call = IR.call(IR.name(FACTORY), name.cloneNode()).srcrefTree(creation);
             Trees.detached(creation).stream().skip(1).forEach(call::addChildToBack);
             creation.replaceWith(call);
         }

@@ -46,8 +46,7 @@ final class Mentions {
     /** Returns whether the program creates objects of a class, and has no other use for the class itself. */
     boolean isOnlyCreated(Row row) {
         String type = row.type().getString();
-        return row.name() == null && row.initializer().isNumber() && creations.containsKey(type)
-                && !named.contains(type);
+        return row.initializer().isNumber() && creations.containsKey(type) && !named.contains(type);
     }
 
     /** Returns the expressions that create an object of a class. */

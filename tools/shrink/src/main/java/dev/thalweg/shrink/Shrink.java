@@ -117,10 +117,11 @@ final class Shrink {
         run(Constants.class, () -> Constants.rewrite(root));
         run(StringArrays.class, () -> StringArrays.rewrite(root));
         run(Locals.class, () -> Locals.rewrite(root));
+        run(Statements.class, () -> Statements.rewrite(root));
         // The first child has the externs.
+        run(Inlining.class, () -> Inlining.rewrite(Trees.last(root)));
         run(Nesting.class, () -> Nesting.rewrite(Trees.last(root)));
         run(GlobalNames.class, () -> GlobalNames.rewrite(Trees.last(root)));
-        run(Statements.class, () -> Statements.rewrite(root));
         run(Catches.class, () -> Catches.rewrite(Trees.last(root)));
         return exported(compiler.toSource(), outside);
     }
@@ -171,13 +172,17 @@ final class Shrink {
         run(Initializers.class, () -> Initializers.rewrite(program));
         run(Factories.class, () -> Factories.rewrite(program));
         ClassTable classes = ClassTable.of(program);
+        if (published) {
+            classes.forgetNames();
+        }
         run(Instances.class, () -> Instances.rewrite(program, classes));
         run(Lambdas.class, () -> Lambdas.rewrite(program, classes));
         run(Twins.class, () -> Twins.merge(program, classes));
         Map<String, List<String>> methods = classes.methods();
-        run(ClassRows.class, () -> ClassRows.rewrite(program, classes, !published));
+        run(ClassRows.class, () -> ClassRows.rewrite(program, classes));
         run(Constructors.class, () -> Constructors.rewrite(classes));
         run(MemberNames.class, () -> MemberNames.rename(program, classes, methods));
+        run(RecordMethods.class, () -> RecordMethods.rewrite(program, classes));
         run(Declarations.class, () -> Declarations.rewrite(program));
     }
 

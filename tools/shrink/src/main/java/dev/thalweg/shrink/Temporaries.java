@@ -126,8 +126,8 @@ final class Temporaries {
         return node;
     }
 
-    /* Returns the parts that are evaluated exactly once before a node has any effect of its own. */
-    private static List<Node> evaluatedFirst(Node node) {
+    /** Returns the parts that are evaluated exactly once before a node has any effect of its own. */
+    static List<Node> evaluatedFirst(Node node) {
         List<Node> parts = Trees.children(node);
         return switch (node.getToken()) {
             case EXPR_RESULT, RETURN, THROW, BLOCK, IF, SWITCH, FOR, AND, OR, HOOK ->

@@ -34,7 +34,7 @@ final class Twins {
         Map<String, String> first = new HashMap<>();
         for (Row row : new ArrayList<>(classes.rows().values())) {
             String type = row.type().getString();
-            if (pass.mentions.isOnlyCreated(row) && !row.methods().isArrayLit()) {
+            if (row.name() == null && pass.mentions.isOnlyCreated(row) && !row.methods().isArrayLit()) {
                 String twin = first.putIfAbsent(pass.kind(row), type);
                 if (twin != null) {
                     pass.replace(type, twin);

@@ -33,18 +33,26 @@ function $$initializers(rows) {
   }
 }
 // The class that replaces those with one virtual method; see Lambdas.
-function $$Lambda(code, first, second, third, fourth) {
+function $$Lambda(code, count, first, second, third, fourth) {
   this.$$code = code;
+  this.$$count = count;
   this.$$first = first;
   this.$$second = second;
   this.$$third = third;
   this.$$fourth = fourth;
 }
 function $$lambda(code, first, second, third, fourth) {
-  return new $$Lambda(code, first, second, third, fourth);
+  return new $$Lambda(code, arguments.length - 1, first, second, third, fourth);
 }
+// Spreading an array of the captured values would be slow.
 $rt_metadata([$$Lambda, 0, jl_Object, [], 0, 0, 0, ["$$invoke", function(a, b, c, d) {
-  return this.$$code(this, a, b, c, d);
+  switch (this.$$count) {
+    case 0: return this.$$code(a, b, c, d);
+    case 1: return this.$$code(this.$$first, a, b, c, d);
+    case 2: return this.$$code(this.$$first, this.$$second, a, b, c, d);
+    case 3: return this.$$code(this.$$first, this.$$second, this.$$third, a, b, c, d);
+    default: return this.$$code(this.$$first, this.$$second, this.$$third, this.$$fourth, a, b, c, d);
+  }
 }]]);
 // Constructors do not set the only field that all objects have.
 jl_Object.prototype.$id$ = 0;

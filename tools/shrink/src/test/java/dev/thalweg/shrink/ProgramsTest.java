@@ -80,9 +80,17 @@ class ProgramsTest {
     @Tag("gate")
     @Test
     void lambdasShareOneClassAndBehaveAsOnTheJvm() throws Exception {
-        assertThat(RESULTS.get(Lambdas.class)).contains("$$lambda(dts_Currents$lambdas$lambda");
+        assertThat(RESULTS.get(Lambdas.class)).contains("$$lambda(dts_Currents$lambdas$lambda",
+                "$$lambda(dts_Currents_difference)");
         assertThat(run("small.mjs", "console.log(tides.lambdas(7, 'ebb'));").lines())
                 .containsExactly(Tides.lambdas(7, "ebb"));
+    }
+
+    @Tag("gate")
+    @Test
+    void recordsAreEqualAsOnTheJvm() throws Exception {
+        assertThat(RESULTS.get(RecordMethods.class)).doesNotContain("$rt_cls(dts_Currents$Sample)");
+        assertThat(run("small.mjs", "console.log(tides.records(7));").lines()).containsExactly(Tides.records(7));
     }
 
     @Test

@@ -114,6 +114,11 @@ public final class Tides {
     }
 
     @JSExport
+    public static String records(int depth) {
+        return Currents.records(depth);
+    }
+
+    @JSExport
     public static int callsBeforeFirstUse() {
         return FirstUse.CALLS;
     }
