@@ -42,9 +42,9 @@ test("a refusal shows the reason of a rule, and nothing that is meant for develo
     const refused = (sentence, labels) => failureOf({ status: 403, message: `POST /documents/acme/vet-1/restore gave 403: ${sentence}`, sentence, ...labels }, german);
     assert.equal(refused("Der Dienstplan ist abgeschlossen"), "Der Dienstplan ist abgeschlossen");
     assert.equal(refused("The document is locked"), "The document is locked");
-    assert.equal(refused("GET /thalweg/token gave 403", { key: "reasonNoAccess" }), german.reasonNoAccess);
+    assert.equal(failureOf({ status: 403, retryable: false, message: "tokenProvider: GET /thalweg/token gave 403" }, german), german.reasonNoAccess);
     assert.equal(refused("Reworded", { key: "reasonInvalid" }), german.reasonInvalid);
-    assert.equal(failureOf({ status: 403, message: '{"error":"Forbidden"}' }, german), german.reasonFailed);
+    assert.equal(failureOf({ status: 403, retryable: true, message: '{"error":"Forbidden"}' }, german), german.reasonFailed);
 
     const of010 = (sentence) => refused(sentence, { unlabelled: true });
     assert.deepEqual(["Der Dienstplan ist abgeschlossen", "The document is locked", 'form cannot be {"room":null} (room is required)'].map(of010),

@@ -225,7 +225,10 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
     const challenged = /\binsufficient_scope\b/.test(response.headers.get("WWW-Authenticate") ?? "");
     const refused = status === 403 && (challenged || (body !== undefined && body.timestamp === undefined));
     const message = typeof body?.message === "string" && body.message ? body.message : `${url} responded with ${status}`;
-    throw new BackendError(message, status, !refused, body?.userId, body?.key);
+    // For 0.1.0: its starter sends no keys.
+    const key = body?.key ?? (message.startsWith("This record ") ? (message.endsWith(" deleted") ? "linkRecordMissing" : "linkUnreadable")
+        : message === "Your organization is suspended" ? "reasonSuspended" : undefined);
+    throw new BackendError(message, status, !refused, body?.userId, key);
 }
 
 /** Returns the successful response that a link of the page has requested. A browser gives it to one request without options. */

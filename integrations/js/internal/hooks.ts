@@ -116,8 +116,8 @@ export const tenantOf = (container: object) => hookOf<string>(container, "thalwe
 export const storagePrefixOf = (container: object) => hookOf<string>(container, "thalweg.typed");
 
 /** Returns the keys of why an upload waits in the store, and of why the last one has failed. */
-export const uploadRefusalsOf = (document: object): readonly [stored?: string, failed?: string] =>
-    hookOf<() => [string, string]>(document, "thalweg.uploadRefusals")?.() ?? [];
+export const uploadRefusalsOf = (document: object): { readonly stored?: string; readonly failed?: string } =>
+    hookOf<() => object>(document, "thalweg.uploadRefusals")?.() ?? {};
 
 export const discardUploads = (container: object): void => hookOf<() => void>(container, "thalweg.discardUploads")!();
 

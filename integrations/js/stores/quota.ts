@@ -46,7 +46,7 @@ export function fullQuota(error: unknown): QuotaName | undefined {
 
 /** @param keys those of the reasons why the edits or the connection of the document wait */
 export function fullQuotaOf(document: object, ...keys: (string | undefined)[]): FullQuota | undefined {
-    const [stored, failed] = uploadRefusalsOf(document);
+    const { stored, failed } = uploadRefusalsOf(document);
     const awaited = [...keys, stored].map((key) => QUOTAS.get(key)).find(Boolean);
     const quota = awaited ?? QUOTAS.get(failed);
     return quota && { quota, waiting: awaited !== undefined, ...QUOTAS.has(stored) && { discardUploads: waitingUploadsOf(document).discard } };

@@ -9,16 +9,18 @@ import type { Names } from "./names.js";
 /** Returns what a user reads about a failed request, and logs what a developer needs. */
 export function failureOf(error: unknown, texts: Messages): string {
     console.warn("Thalweg:", error);
-    const { status = -1, sentence = "", ...labels } = error as Partial<ThalwegError & Labelled>;
+    const { status = -1, sentence = "", retryable, ...labels } = error as Partial<ThalwegError & Labelled>;
     const problem = { ...labels, reason: sentence };
     const key = reasonKeyOf(problem);
-    // Such a refusal has the text of a link, a rule, a hook or a constraint. The page of a proxy has none.
+    // Such a refusal has the text of a link, a rule, a hook or a constraint.
     if (!key && status === 403 && sentence) {
         return linkReason(problem, texts) ?? sentence;
     }
     return key ? texts[key] : {
         0: texts.reasonOffline, 401: texts.reasonSignedOut, 410: texts.historyGone, 413: texts.reasonTooLarge,
         503: texts.historyUncertain, 507: texts.reasonStorageFull,
+        // The refusal of a token provider is final, and the page of a proxy is not.
+        403: retryable ? texts.reasonFailed : texts.reasonNoAccess,
     }[status] ?? texts.reasonFailed;
 }
 

@@ -216,7 +216,8 @@ class StatusAndHistoryIT extends OrderForms {
     void explainsASuspensionAndAnExpiredLogin() throws Exception {
         visit(WRITER, STORE);
         browser.expect(".*40[13].*");
-        run("window.refusal = Object.assign(new Error('Your organization is suspended'), { status: 503 })");
+        run("window.refusal = Object.assign(new Error('Your organization is suspended'),"
+                + " { status: 503, key: 'reasonSuspended' })");
         service.revoke("Ada", id);
         assertThat(notice).hasText("OfflineYour organization’s access is suspended.");
         run("ada.order.title = 'Files'");

@@ -78,8 +78,7 @@ public final class JsTokens implements TokenProvider {
 
     /*
      * The callbacks run outside of the promise: it would report an exception of theirs as a rejection of the provider.
-     * Errors have the members of Fluid's errors, or those of a ThalwegError. The starter of 0.1.0 has no keys, and an
-     * application's own provider passes on only its sentence.
+     * Errors have the members of Fluid's errors, or those of a ThalwegError.
      */
     @JSBody(params = {"provider", "request", "resolved", "rejected"}, script = """
             new Promise(function(resolve) { resolve(provider.fetchToken(request)); }).then(
@@ -95,12 +94,8 @@ public final class JsTokens implements TokenProvider {
                   if (typeof e.userId === 'string') user = e.userId;
                   if (typeof e.key === 'string') key = e.key;
                 } catch (unreadable) {}
-                status = status || (retryable ? 0 : 403);
-                key = key || (/organization is suspended$/.test(message) ? 'reasonSuspended'
-                  : /^This record /.test(message) ? (/deleted$/.test(message) ? 'linkRecordMissing' : 'linkUnreadable')
-                  : status === 403 || status === 404 && !retryable ? 'reasonNoAccess' : null);
                 setTimeout(function() {
-                  rejected(status, message, retryable, after > 0 && isFinite(after) ? after : 0, user, key);
+                  rejected(status || (retryable ? 0 : 403), message, retryable, after > 0 && isFinite(after) ? after : 0, user, key);
                 }, 0);
               });""")
     private static native void fetch(JSObject provider, JSObject request, Resolved resolved, Rejected rejected);

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class RunningUploads {
     /** Receive each new result of {@link #any}. */
     final Listeners<Boolean> listeners = new Listeners<>();
-    /** Why an upload has failed since the last one began, or null. */
-    public @Nullable Failure refusal;
+    /** The key of why an upload has failed since the last one began, or null. */
+    public @Nullable String refusal;
     private final Set<Outcome<Handle>> running = new HashSet<>();
     private boolean reported;
 
@@ -35,7 +35,7 @@ public final class RunningUploads {
 
                 @Override
                 public void failed(Failure failure) {
-                    refusal = failure;
+                    refusal = failure.key();
                     outcome.failed(failure);
                     ended(outcome);
                 }

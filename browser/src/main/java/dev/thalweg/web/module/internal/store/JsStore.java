@@ -17,6 +17,7 @@ import dev.thalweg.web.module.internal.JsDraft;
 import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.JsPromises;
+import dev.thalweg.web.module.internal.js.Plain;
 import dev.thalweg.web.module.internal.local.TextStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,17 +169,13 @@ public final class JsStore {
         return store;
     }
 
-    private static JsonValue keyOf(@Nullable Failure failure) {
-        String key = failure == null ? null : failure.key();
-        return JsonValue.of(key == null ? "" : key);
-    }
-
     /** Makes a store, or none, that of a container of a tenant. */
     public static void assign(@Nullable JsStore store, JsContainer container, String tenant) {
         container.store = store;
         tellBindings(container, tenant, () -> {
             Failure waiting = store == null ? null : store.stored.refusedBlob();
-            return Js.array(List.of(keyOf(waiting), keyOf(container.uploads.refusal)));
+            return Js.out(Plain.object().put("stored", waiting == null ? null : waiting.key())
+                    .put("failed", container.uploads.refusal).build());
         }, () -> {
             if (store != null) {
                 store.stored.discardRefusedBlobs();

@@ -222,18 +222,17 @@ public final class StoredBlobs {
     /** Keeps a blob that the service has refused among the unsent edits, and reports the failure. */
     void refused(UnsentEdit blob, Failure failure) {
         String key = failure.key();
-        JsonObject labels = Reason.of("", key == null ? "reasonUnsendable" : key).addTo(blob.labels());
-        UnsentEdit edit = unsent(new UnsentEdit(blob.path(), blob.operation(), "", List.of(), labels), failure.code(),
-                !isFinal(failure), Reasons.uploadRefused(failure.message()));
+        UnsentEdit edit = unsent(blob, failure.code(), !isFinal(failure),
+                Reason.of(Reasons.uploadRefused(failure.message()), key == null ? "reasonUnsendable" : key));
         batches.copy.addUnsent(List.of(edit));
         batches.store.refused(failure(edit));
     }
 
     /** Returns a blob with the status of its refusal, or 0 if that is unknown, and whether it is uploaded again. */
-    static UnsentEdit unsent(UnsentEdit blob, int status, boolean retry, String reason) {
+    static UnsentEdit unsent(UnsentEdit blob, int status, boolean retry, Reason reason) {
         return new UnsentEdit(blob.path(), JsonObject.builder().put("bytes", bytes(blob))
-                .put(STATUS, JsonValue.of(status)).put(RETRY, JsonValue.of(retry)).build(), reason, List.of(),
-                blob.labels());
+                .put(STATUS, JsonValue.of(status)).put(RETRY, JsonValue.of(retry)).build(), reason.sentence(),
+                List.of(), reason.addTo(blob.labels()));
     }
 
     private static StoredOperation operation(String localId, String content, @Nullable String storageId) {

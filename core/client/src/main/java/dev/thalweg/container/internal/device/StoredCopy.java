@@ -10,6 +10,7 @@ import dev.thalweg.container.internal.work.ReturnedState;
 import dev.thalweg.container.internal.work.Returns;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -175,7 +176,8 @@ public final class StoredCopy {
     /** Adds an operation that will not be sent, unless it is automatic. A blob is uploaded separately instead. */
     public void addUnsent(StoredOperation operation, String reason) {
         if (operation.bytes != null) {
-            addUnsent(List.of(StoredBlobs.unsent(operation.unsent(""), 0, true, "its batch was sent without it")));
+            addUnsent(List.of(StoredBlobs.unsent(operation.unsent(""), 0, true,
+                    Reason.of("its batch was sent without it", null))));
         } else if (!operation.automatic) {
             addUnsent(List.of(operation.unsent(reason)));
         }
