@@ -53,8 +53,9 @@ public final class ReturnReasons {
 
     /** Returns the labels for a sentence that 0.1.0 has stored. Pages know those of the service. */
     static JsonObject labelsOf(String sentence) {
-        for (Rejection known : List.of(PLACE_DELETED, DEPENDENT, late(LateCheck.WRITE), late(LateCheck.MOVE),
-                late(LateCheck.REMOVAL))) {
+        for (Rejection known : List.of(PLACE_DELETED, DEPENDENT, late(LateCheck.WRITE), late(LateCheck.REMOVAL),
+                of("Another user has moved or removed the destination of this move", "reasonLateMove",
+                        LateCheck.MOVE))) {
             if (known.reason().equals(sentence)) {
                 return known.labels();
             }
