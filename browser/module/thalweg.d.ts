@@ -697,6 +697,8 @@ export interface EditPlace {
     readonly identifiers?: readonly string[];
     /** What was written, or the simple fields of the node that was removed or moved. A secret has none. */
     readonly value?: JsonValue;
+    /** In a tree: the simple value that the field had before. */
+    readonly replaced?: JsonValue;
     /** The identifiers in a value that was written. */
     readonly contains?: readonly string[];
     /** The position after a removed range of a text or a matrix. */

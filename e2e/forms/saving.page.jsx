@@ -5,10 +5,11 @@ import Select from "@mui/material/Select";
 import TextField from "@mui/material/TextField";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
+import { UndoRedoStackManager } from "thalweg/app";
 import "thalweg/elements";
 import { bindForm } from "thalweg/forms";
 import { useField, useForm } from "thalweg/react";
-import { whenSaved } from "thalweg/stores";
+import { affectedBy, whenSaved } from "thalweg/stores";
 import { client, id, newLine } from "./client.ts";
 import { watchFormats } from "./node_modules/thalweg/document/formats.js";
 import { configurations, schema } from "./target/schema.ts";
@@ -33,10 +34,16 @@ function Components() {
     </form>;
 }
 
+/* Nothing but its event tells that this is a password. */
+function Password() {
+    const { text, setValue } = useField({ ...options, name: "title" });
+    return <input type="password" value={text} onChange={(event) => setValue(event.target.value)} />;
+}
+
 function show(html) {
     sessionStorage.setItem("html", html);
-    if (html === "components") {
-        createRoot(main).render(<StrictMode><Components /></StrictMode>);
+    if (html === "components" || html === "password") {
+        createRoot(main).render(<StrictMode>{html === "password" ? <Password /> : <Components />}</StrictMode>);
     } else {
         main.innerHTML = html;
         main.querySelectorAll("form:not([action])").forEach((form) => bindForm(form, { ...options, newRow: newLine }));
@@ -44,7 +51,7 @@ function show(html) {
 }
 
 await container.connected();
-Object.assign(window, { bindForm, client, container, id, order, schema, show, watchFormats, whenSaved, saves: 0 });
+Object.assign(window, { UndoRedoStackManager, affectedBy, bindForm, client, container, id, order, schema, show, watchFormats, whenSaved, saves: 0 });
 addEventListener("thalweg-saved", () => window.saves++);
 document.body.append(Object.assign(document.createElement("thalweg-status"), { container }));
 show(sessionStorage.getItem("html") ?? "");

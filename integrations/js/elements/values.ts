@@ -1,5 +1,7 @@
 // Reads stored JSON of any shape.
 
+import { secretKeys } from "../internal/secrets.js";
+
 export const memberOf = (value: unknown, name: string): unknown => (value as Record<string, unknown> | null | undefined)?.[name];
 
 export const isHandle = (value: unknown): boolean => memberOf(value, "type") === "__fluid_handle__";
@@ -18,7 +20,7 @@ export const isResolution = (value: unknown): boolean => Object.keys(Object(valu
 export function titleOf(value: unknown): string | undefined {
     const strings = Object.entries(typeof value === "object" && !isHandle(value) ? value ?? {} : {})
         .filter((entry): entry is [string, string] => typeof entry[1] === "string" && entry[1].trim() !== "")
-        .filter(([key, text]) => !/^id$|Id$/.test(key) && !isUuid(text));
+        .filter(([key, text]) => !/^id$|Id$/.test(key) && !isUuid(text) && !secretKeys.has(key));
     return (strings.find(([key]) => /^(title|name|label|subject)$/i.test(key))
         // Decimals, dates and the constants of enums are strings, too.
         ?? strings.find(([, text]) => !/^([\d.:+TZ-]+|[A-Z_]+)$/.test(text)))?.[1];

@@ -82,33 +82,35 @@ export const setAround = (container: object, method: "synced" | "merge", around:
     void Reflect.set(container, Symbol.for(`thalweg.${method}`), around);
 
 interface EditHooks {
-    setSecret(secret: boolean): void;
+    setSecrets(test: (edit: UnsentEdit) => boolean): void;
+    /** @param ids as JSON */
+    settle(ids: string): void;
     /** Returns what the ids of edits begin with, and the number of the last one. */
     lastId(): readonly [origin: string, number: number];
     placesOf(edit: UnsentEdit): readonly EditPlace[];
 }
 
+const editHooksOf = (container: object) => hookOf<EditHooks>(container, "thalweg.edits")!;
+
 /** Returns a function that lists the ids of the edits which have been made since this call. */
 export function recordIds(container: object): () => string[] {
-    const hooks = hookOf<EditHooks>(container, "thalweg.edits")!;
+    const hooks = editHooksOf(container);
     const [origin, before] = hooks.lastId();
     return () => Array.from({ length: hooks.lastId()[1] - before }, (_, i) => origin + String(before + i + 1));
 }
 
-/** Runs edits that write a secret. No returned work has their values. */
-export function asSecret(container: object, edits: () => void): void {
-    const hooks = hookOf<EditHooks>(container, "thalweg.edits")!;
-    hooks.setSecret(true);
-    try {
-        edits();
-    } finally {
-        hooks.setSecret(false);
-    }
-}
+/** Returns whether another opening of the document has made an edit, for example before a reload. */
+export const isEarlier = (container: object, { id }: UnsentEdit): boolean => id?.startsWith(editHooksOf(container).lastId()[0]) === false;
+
+/** Sets the test for the new edits that have a secret. No returned work has their values. */
+export const setSecrets = (container: object, test: (edit: UnsentEdit) => boolean): void => editHooksOf(container).setSecrets(test);
+
+/** Takes edits out of the items of returned work. An item goes with its last one. */
+export const settleEdits = (container: object, edits: readonly UnsentEdit[]): void => editHooksOf(container).settle(JSON.stringify(edits.map(({ id }) => id)));
 
 /** Returns the places of an edit. Those of a stored one may have to be read from its operation. */
 export const placesOf = (container: object, edit: UnsentEdit): readonly EditPlace[] =>
-    (edit.places?.length > 0 ? edit.places : hookOf<EditHooks>(container, "thalweg.edits")!.placesOf(edit));
+    (edit.places?.length > 0 ? edit.places : editHooksOf(container).placesOf(edit));
 
 export const tenantOf = (container: object) => hookOf<string>(container, "thalweg.tenant");
 

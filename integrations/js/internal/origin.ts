@@ -20,6 +20,14 @@ export function labelOf(element: Element): string {
     return text.replace(/\s+/g, " ").trim();
 }
 
+/** Returns the text of the option, radio button or checkbox with a value. */
+export function choiceIn(controls: readonly Element[], value: string): string | undefined {
+    const choice = controls.flatMap((control) =>
+        (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
+        .find((each) => (each as HTMLOptionElement).value === value);
+    return choice && (labelOf(choice) || choice.textContent.trim());
+}
+
 /** Returns the label of a field's controls, and whether their text is a secret. Several choices have the label of their group. */
 export function originOf(controls: readonly Element[]): Pick<Kept, "label" | "secret"> {
     const [first] = controls;

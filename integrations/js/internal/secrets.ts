@@ -4,6 +4,9 @@
 const passwords = new WeakSet<Element>();
 const secrets = new WeakSet<Element>();
 
+/** The keys of the fields that have had such a control. No title of a row comes from them. */
+export const secretKeys = new Set<string>();
+
 const hasHint = (control: Element, hint: RegExp) => hint.test(control.getAttribute("autocomplete") ?? "");
 
 export function markPassword(control: Element): void {

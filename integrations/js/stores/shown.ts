@@ -1,7 +1,10 @@
 // What forms and threads share with the elements for the status and the history, so that a page shows each problem once.
 
+import type { Field } from "../forms/field/field.js";
 import type { Format, Problem } from "../forms/options.js";
-import type { RejectedEdit, UnsentEdit } from "../thalweg.js";
+import type { Pending } from "../forms/saving/pending.js";
+import { settleEdits } from "../internal/hooks.js";
+import type { RejectedEdit, ReturnedWork, UnsentEdit } from "../thalweg.js";
 import type { Kept } from "./kept.js";
 import type { Unsubscribe } from "./store.js";
 
@@ -19,18 +22,6 @@ export interface RemovedRow {
     /** It is missing when the row was brought back. */
     readonly undo: (() => void) | undefined;
     readonly dismiss: () => void;
-}
-
-/** A field of a form whose value the service lacks. */
-export interface UnsavedField {
-    readonly name: string;
-    readonly label: string | undefined;
-    /** Its node, if that is in a list. */
-    readonly row?: unknown;
-    /** The value as the control shows it. */
-    readonly words: string | boolean;
-    /** The value of its pending edit. */
-    readonly sent?: unknown;
 }
 
 /** A value that a script has set without an event. It is no longer marked as not saved if it arrives, for example from a hook. */
@@ -65,7 +56,7 @@ export interface Forms {
         end(work: WaitingWork, how: "write" | "discard" | "return"): void;
     };
     /** `isRestoring` tells that the device may have values of an earlier page that the forms have not taken over yet. */
-    readonly unsaved: { readonly isRestoring: boolean };
+    readonly unsaved: { readonly isRestoring: boolean; readonly waiting: ReadonlySet<Kept> };
     readonly outcomes: { on(listener: (outcome: Outcome) => void): Unsubscribe };
     /** `isDue` tells that a form will repeat rejected values when the service has decided on the pending edits. */
     readonly repetition: { readonly isDue: boolean };
@@ -74,9 +65,9 @@ export interface Forms {
         /** Counts the values that scripts have set since the last look as unsaved. */
         check(): void;
     };
-    /** Returns the controls of each binding of a field. Its name is its path without the indexes of rows, and empty for a text that is a part. */
-    controlsOf(part: string, name: string): readonly (readonly Element[])[];
-    unsavedFields(): readonly UnsavedField[];
+    /** The bound ones. */
+    readonly fields: ReadonlySet<Field>;
+    readonly pending: Pending;
     /** Shows the returned values in a form unless the page has a status. */
     showReturnedSoon(): void;
     /**
@@ -121,7 +112,7 @@ export function displaysOf(document: object): Displays {
 export function markShown(document: object, { edits }: Pick<RejectedEdit, "edits">, shown: Shown = { withWork: true }): void {
     const marks = displaysOf(document).edits;
     for (const key of edits.map(keyOf)) {
-        marks.set(key, marks.get(key) ?? shown);
+        marks.set(key, marks.get(key)?.withWork ? marks.get(key)! : shown);
         if (marks.size > MAX_EDITS) {
             marks.delete(marks.keys().next().value!);
         }
@@ -130,6 +121,17 @@ export function markShown(document: object, { edits }: Pick<RejectedEdit, "edits
 
 /** Returns how a control shows an edit, if one does. */
 export const markOf = (document: object, edit: UnsentEdit): Shown | undefined => displaysOf(document).edits.get(keyOf(edit));
+
+/** Takes the edits out of returned work that the user has corrected or discarded in their controls. They would otherwise return after each reload. */
+export function settleShown(document: object, all: readonly ReturnedWork[]): void {
+    const settled = all.flatMap(({ items }) => items).flatMap(({ edits }) => edits).filter((edit) => {
+        const mark = markOf(document, edit);
+        return mark?.withWork && mark.settled?.();
+    });
+    if (settled.length > 0) {
+        settleEdits(document, settled);
+    }
+}
 
 /** Counts a `thalweg-status` until the returned function is called. */
 export function addStatus(document: object): Unsubscribe {

@@ -1,8 +1,8 @@
 // Finds the controls that a page has for a field, a list or a text.
 
 import { labelOf, originOf } from "../../internal/origin.js";
-import { displaysOf } from "../../stores/shown.js";
 import type { Container } from "../../thalweg.js";
+import { controlsOf } from "../fields.js";
 import { memberOf } from "../values.js";
 
 export interface Labelled {
@@ -26,7 +26,7 @@ function listLabel(list: Element): string {
  * @param page has the lists and editors of the document
  */
 export function labelled(container: Container, part: string, name: string, page: ParentNode): Labelled {
-    const fields = displaysOf(container).forms?.controlsOf(part, name) ?? [];
+    const fields = controlsOf(container, part, name);
     const others = () => (name
         ? [...page.querySelectorAll("[data-rows]")].filter((list) => `.${name}`.endsWith(`.${list.getAttribute("data-rows")}`)).map(listLabel)
         : [...page.querySelectorAll("thalweg-editor")].filter((editor) => memberOf(editor, "container") === container && memberOf(editor, "text") === part).map(labelOf));

@@ -1,11 +1,12 @@
 // What thalweg-status says about the rows and fields of forms.
 
 import { placesOf } from "../../internal/hooks.js";
-import { originOf } from "../../internal/origin.js";
+import { choiceIn, originOf } from "../../internal/origin.js";
 import { lastOf, valuesAlong } from "../../stores/places.js";
 import { displaysOf } from "../../stores/shown.js";
 import type { SharedTree } from "../../thalweg-tree.js";
 import type { Container, EditPlace, UnsentEdit } from "../../thalweg.js";
+import { controlsOf } from "../fields.js";
 import type { Messages } from "../messages/index.js";
 import { inWords, titleOf } from "../values.js";
 import type { Notice } from "./notices.js";
@@ -34,17 +35,19 @@ export function removalNotices(container: Container, texts: Messages): Notice[] 
     });
 }
 
-const inText = (value: unknown, texts: Messages) => (value === true ? texts.valueYes : value === false ? texts.valueNo : String(value ?? "") || "–");
+/** Returns a simple value as a user reads it. */
+export const inText = (value: unknown, texts: Messages) => (value === true ? texts.valueYes : value === false ? texts.valueNo : String(value ?? "") || "–");
 
 /* Returns the values at a place that controls of this page stand for, with their labels. */
 function fieldsAt(container: Container, part: string, path: EditPlace["path"], value: unknown, texts: Messages): Words[] {
-    const [controls] = displaysOf(container).forms?.controlsOf(part, path.filter((key) => typeof key === "string").join(".")) ?? [];
+    const [controls] = controlsOf(container, part, path.filter((key) => typeof key === "string").join("."));
     const members = Object.entries(typeof value === "object" ? value ?? {} : {});
     if (!controls || path.length === 0) {
         return members.flatMap(([key, member]) => fieldsAt(container, part, [...path, Array.isArray(value) ? 0 : key], member, texts));
     }
     const { label = inWords(path.findLast((key) => typeof key === "string") ?? ""), secret } = originOf(controls);
-    return [{ label, text: secret ? "•••" : inText(members.length > 0 ? members.map(([, each]) => each).join(", ") : value, texts) }];
+    const shown = (each: unknown) => typeof each !== "boolean" && choiceIn(controls, String(each)) || inText(each, texts);
+    return [{ label, text: secret ? "•••" : members.length > 0 ? members.map(([, each]) => shown(each)).join(", ") : shown(value) }];
 }
 
 /** Returns the values in returned work that forms have, with their labels, and the rest of that work. */
@@ -75,9 +78,42 @@ export function wordsOfMisfit(document: Container, edit: UnsentEdit, texts: Mess
     return { label: inWords(path.findLast((key) => typeof key === "string") ?? ""), text: text || inText(typeof value === "boolean" ? value : "", texts) };
 }
 
+/** A field of a form whose value the service lacks. */
+interface UnsavedField {
+    readonly name: string;
+    readonly label?: string | undefined;
+    /** Its node, if that is in a list. */
+    readonly row?: unknown;
+    /** The value as the control shows it. */
+    readonly words: string | boolean;
+    /** The value of its pending edit. */
+    readonly sent?: unknown;
+}
+
+/* Returns those of bound fields and the values that wait outside these, without secrets. */
+function unsavedFields(container: Container): UnsavedField[] {
+    const { fields = [], pending, unsaved } = displaysOf(container).forms ?? {};
+    const edits = container.unsentEdits;
+    const waiting = [...unsaved?.waiting ?? []].filter(({ secret, text }) => !secret && text.trim() !== "");
+    return [...fields].filter((field) => field.string === undefined).flatMap<UnsavedField>((field) => {
+        const { name, controls, typed, scope: { source } } = field;
+        const slot = source.slot(name);
+        const value = slot?.get();
+        const row = pending!.of("row", source.value);
+        const isSent = value !== undefined && edits.some(({ id }) => row?.ids.includes(id)) || Boolean(pending!.of("field", field)?.among(edits).length);
+        return !slot || !typed && !isSent || field.checkSecret() ? [] : {
+            name,
+            label: originOf(controls).label,
+            row: /^\d+$/.test(String(source.path(false).at(-1))) ? source.value : undefined,
+            words: typed ? field.kept().text : field.words(),
+            sent: isSent ? (Array.isArray(value) ? Array.from(value) : value) : undefined,
+        };
+    }).concat(waiting.map(({ name, label, text, words = text }) => ({ name, label, words })));
+}
+
 /** Returns the unsaved values of a document: those of forms with their labels, and all others. */
 export function unsavedWords(container: Container, texts: Messages): readonly [labelled: Words[], others: Words[]] {
-    const fields = displaysOf(container).forms?.unsavedFields() ?? [];
+    const fields = unsavedFields(container);
     const labelled = fields.map(({ name, label = inWords(name), row, words }) => ({
         label: [titleOf(row), label].filter(Boolean).join(": "),
         text: inText(words, texts),

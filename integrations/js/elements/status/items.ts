@@ -20,7 +20,7 @@ const rests = new WeakMap<ReturnedWork, Map<string, Work>>();
 export const isQuestion = ({ key }: ReturnedItem): boolean => key === "reasonLateRemoval" || key === "reasonLateMove";
 
 /** Returns the edits of an item whose values are not back in their controls. */
-export const unshownIn = (container: Container, { edits }: ReturnedItem) => edits.filter((edit) => !markOf(container, edit)?.withWork);
+const unshownIn = (container: Container, { edits }: ReturnedItem) => edits.filter((edit) => !markOf(container, edit)?.withWork);
 
 function whoHas({ users }: ReturnedItem, texts: Messages): string {
     const others = users.filter(({ self }) => !self);

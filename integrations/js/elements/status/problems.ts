@@ -5,17 +5,18 @@ import { originOf } from "../../internal/origin.js";
 import { INVALID_ROW, LATE_WRITE, violationsOf } from "../../internal/rejections.js";
 import { hasStore } from "../../stores/kept.js";
 import { outdatedForms } from "../../stores/outdated.js";
-import { addStatus, displaysOf, markOf } from "../../stores/shown.js";
+import { addStatus, displaysOf, markOf, settleShown } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import type { ReturnedValue } from "../../stores/typed.js";
 import { pageChanged, workOf } from "../../stores/work.js";
 import type { Container, RejectedEdit, ReturnedWork } from "../../thalweg.js";
+import { controlsOf } from "../fields.js";
 import type { Messages } from "../messages/index.js";
 import { linkReason, plainReason, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
 import { unsavedWords } from "./forms.js";
-import { isQuestion, itemNotices, unshownIn, type Explain } from "./items.js";
+import { isQuestion, itemNotices, type Explain } from "./items.js";
 import type { Notice } from "./notices.js";
 import type { StatusProperties } from "./types.js";
 import { wordsOf, type Work } from "./words.js";
@@ -147,9 +148,7 @@ class Problems {
                 this.#rejected.delete(rejected);
             }
         }
-        // The user has corrected or discarded these in their controls. They would otherwise return after each reload.
-        items.filter((item) => unshownIn(container, item).length === 0 && item.edits.every((edit) => markOf(container, edit)!.settled?.()))
-            .forEach((item) => item.dismiss());
+        settleShown(container, this.#work);
         if (items.some(isQuestion)) {
             this.#stopFollowing ??= container.on("changed", pageChanged);
         } else {
@@ -208,7 +207,7 @@ class Problems {
 
     #labelOf(path: string): string {
         const name = path.replaceAll(/\.\d+(?=\.)/g, "");
-        const [controls] = Object.keys(this.container.initialObjects).flatMap((part) => displaysOf(this.container).forms?.controlsOf(part, name) ?? []);
+        const [controls] = Object.keys(this.container.initialObjects).flatMap((part) => controlsOf(this.container, part, name));
         return controls && originOf(controls).label || inWords(name);
     }
 

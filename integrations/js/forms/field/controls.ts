@@ -358,9 +358,13 @@ export class ControlField extends Field {
         // A choice waits only for its object, its button or an answer. Another user may have created that object, and the page may
         // offer other choices by now.
         const mayBeEmpty = this.group !== undefined || interrupted.problem === CHANGED;
-        const fits = !isChoice(this.#control) || (this.isNested || mayBeEmpty)
-            && interrupted.text.split("\n").every((each) => mayBeEmpty && each === "" || choiceStates(this.controls).includes(each));
-        return fits && this.#control.type !== "output" && super.resume(interrupted);
+        const fits = !isChoice(this.#control) || mayBeEmpty || this.isNested && interrupted.text !== "";
+        return fits && this.canShow(interrupted.text) && super.resume(interrupted);
+    }
+
+    protected override canShow(text: string): boolean {
+        return isChoice(this.#control) ? text.split("\n").every((each) => each === "" || choiceStates(this.controls).includes(each))
+            : this.#control.type !== "output";
     }
 
     protected override parse(slot: Slot): Parsed | undefined {
@@ -433,7 +437,7 @@ export class ControlField extends Field {
     override reject(problem: Problem | undefined, takenBack: boolean): void {
         const waits = this.#text !== undefined && takenBack && problem?.code === INVALID_ROW;
         if (waits) {
-            this.#text!.hold();
+            this.#text!.hold(this.scope.page.pending.of("field", this)?.latest?.words);
             this.#holdWords(problem);
         }
         super.reject(waits ? undefined : problem, takenBack);

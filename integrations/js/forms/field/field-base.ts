@@ -1,4 +1,5 @@
 import { DIALOG } from "../../internal/dialogs.js";
+import { isSecret } from "../../internal/secrets.js";
 import type { Kept } from "../../stores/kept.js";
 import type { Cause } from "../../stores/typed.js";
 import { actionCount } from "../browser/dismissal.js";
@@ -7,7 +8,7 @@ import type { Control, Parsed } from "../model/values.js";
 import type { Answer } from "../options.js";
 import type { Group } from "../saving/group.js";
 import type { Scope } from "../scope.js";
-import { keptOf } from "./origin.js";
+import { keptOf, wordsOf } from "./origin.js";
 
 /** Where a field is in the document and in the page, and what it needs from its controls. `Field` adds its state. */
 export abstract class FieldBase {
@@ -55,6 +56,17 @@ export abstract class FieldBase {
     /** The id of the string, if the user types directly into one. */
     get string(): string | undefined {
         return undefined;
+    }
+
+    /** Returns whether its value is a secret. That stays so once a control has told it. */
+    checkSecret(controls = this.controls): boolean {
+        const { page, source } = this.scope;
+        return page.secrets.has(this.string ?? source.structure, () => (this.string ? [] : source.storedPath(this.name)), controls.some(isSecret));
+    }
+
+    /** Returns whether the controls can show a text as an entered value. */
+    protected canShow(_text: string): boolean {
+        return true;
     }
 
     /** Whether it is below another field, whose object may be optional. */
@@ -126,13 +138,19 @@ export abstract class FieldBase {
         }
     }
 
+    /** Returns the stored value as the controls show it. */
+    words(): string | boolean {
+        const slot = this.slot()!;
+        return wordsOf(snapshot(slot.get()), this.controls as Control[], slot);
+    }
+
     protected slot(): Slot | undefined {
         return this.scope.source.slot(this.name);
     }
 
     /** Returns a text of this field as a value that does not go back into its control. */
     detached(text: string): Kept {
-        return keptOf(this.name, text, this.controls);
+        return { ...keptOf(this.name, text, this.controls), secret: this.checkSecret() };
     }
 
     protected giveBack(text: string, cause?: Cause): void {

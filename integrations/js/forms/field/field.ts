@@ -1,7 +1,6 @@
 import { activeElement, isActive, refocus } from "../../internal/focus.js";
-import { asSecret, recordIds, workHooksOf } from "../../internal/hooks.js";
+import { recordIds } from "../../internal/hooks.js";
 import { sameJson } from "../../internal/json.js";
-import { isSecret } from "../../internal/secrets.js";
 import type { Kept } from "../../stores/kept.js";
 import { noteLook } from "../browser/attention.js";
 import { isBrowsing, isBrowsingTo } from "../browser/browsing.js";
@@ -17,7 +16,7 @@ import { BLOCKED, CHANGED, isDoubt, KEEP, UNFINISHED, withoutEnter } from "../mo
 import { snapshot, withValue, type Slot } from "../model/sources.js";
 import { hasPartialYear, textFor, textOf, write, type Control, type Parsed } from "../model/values.js";
 import type { Problem } from "../options.js";
-import type { FieldEdit } from "../saving/sent.js";
+import type { FieldEdit, Sent } from "../saving/sent.js";
 import type { Interrupted } from "../saving/unsaved.js";
 import { FieldBase } from "./field-base.js";
 import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
@@ -122,6 +121,8 @@ export abstract class Field extends FieldBase {
     /** Changes the state without performing the effects, which it returns. */
     protected advance(event: EntryEvent): readonly Effect[] {
         const grouped = this.rememberGroup() !== undefined;
+        // The state changes before each write.
+        this.checkSecret();
         const [state, effects] = next({ ...this.#state, grouped }, event);
         this.#state = state;
         return effects;
@@ -248,7 +249,7 @@ export abstract class Field extends FieldBase {
         const { value } = this.entered()!;
         // Another field may have created the object with this value.
         if (!sameJson(snapshot(value), snapshot(slot.get()))) {
-            this.#guarded(slot, () => write(slot, value, (name) => this.#companion(name)?.entered()));
+            write(slot, value, (name) => this.#companion(name)?.entered());
         }
     }
 
@@ -473,13 +474,6 @@ export abstract class Field extends FieldBase {
         included.forEach((text, field) => field.#wrote(text, ids()));
     }
 
-    /* Keeps a secret out of returned work. A new object also gets the values of other fields. */
-    #guarded(slot: Slot | undefined, edit: () => void): void {
-        const { container, page, source } = this.scope;
-        const fields = [this, ...slot?.missing ? page.unsaved.typedOf(source.value) : []];
-        return fields.some(({ controls }) => controls.some(isSecret)) ? asSecret(container, edit) : edit();
-    }
-
     #retry(): void {
         const { problem } = this;
         if (this.waitsForRow) {
@@ -494,7 +488,7 @@ export abstract class Field extends FieldBase {
         const { seen } = this.#state;
         const ids = recordIds(this.scope.container);
         this.writing = true;
-        const problem = this.scope.attempt(this.name, () => this.#guarded(this.slot(), edit));
+        const problem = this.scope.attempt(this.name, edit);
         this.writing = false;
         if (!problem) {
             this.#wrote(text, ids(), seen);
@@ -503,10 +497,7 @@ export abstract class Field extends FieldBase {
     }
 
     #wrote(text: string | undefined, ids: readonly string[], seen = this.#state.seen): void {
-        const { container, page } = this.scope;
-        if (this.controls.some(isSecret)) {
-            workHooksOf(container)?.keepNothing?.();
-        }
+        const { page } = this.scope;
         const value = snapshot(this.slot()?.get());
         this.advance({ type: "sent", value });
         page.pending.editOf(this).add({ text, value, chosen: this.chosen, seen, ids });
@@ -576,17 +567,22 @@ export abstract class Field extends FieldBase {
     }
 
     /**
-     * Takes over the value of an earlier page's edit that was not saved, and returns whether it could.
+     * Counts the rejected value of an earlier page as its latest edit, and returns whether the controls can show that.
      *
-     * @param isLate whether the edit has missed the stored value
+     * @param isAlone whether no other value was in its edit. Otherwise a choice has waited for that one, and is not discarded
      */
-    takeBack(value: unknown, isLate: boolean): boolean {
-        const slot = this.slot();
-        if (slot && !slot.fixed && !sameJson(value, snapshot(slot.get()))) {
-            const text = textFor(this.controls.filter((each): each is Control => "validity" in each), withValue(slot, value));
-            this.scope.page.unsaved.giveBack({ ...this.detached(text), key: this.key(), context: this.context(), competes: isLate });
+    recall(sent: Omit<Sent, "text" | "chosen">, isAlone = true): boolean {
+        const slot = this.slot()!;
+        const text = this.string ? undefined : textFor(this.controls.filter((each): each is Control => "validity" in each), withValue(slot, sent.value));
+        if (slot.fixed || this.group?.isHidden || !this.canShow(text ?? "")) {
+            return false;
         }
-        return slot !== undefined && !slot.fixed;
+        // The device has kept the text of that value, too.
+        if (this.problem === UNFINISHED && sameJson(this.entered()?.value, sent.value)) {
+            this.discard();
+        }
+        this.scope.page.pending.editOf(this).recall({ ...sent, text, chosen: this.chosen && isAlone });
+        return true;
     }
 
     /** Takes over a value that was typed into another binding of the field, and returns whether it could. */

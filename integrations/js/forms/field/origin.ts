@@ -1,17 +1,9 @@
 // Describes the controls that an unwritten value comes from.
 
-import { labelOf, originOf } from "../../internal/origin.js";
+import { choiceIn, originOf } from "../../internal/origin.js";
 import type { Kept } from "../../stores/kept.js";
 import { withValue, type Slot } from "../model/sources.js";
 import { textOf, type Control } from "../model/values.js";
-
-/* Returns the text of the option, radio button or checkbox with a value. */
-function choiceIn(controls: readonly Element[], value: string): string | undefined {
-    const choice = controls.flatMap((control) =>
-        (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
-        .find((each) => (each as Control).value === value);
-    return choice && (labelOf(choice) || choice.textContent.trim());
-}
 
 /** Returns a value as its controls show it, for example the label of an option. */
 export function wordsOf(value: unknown, controls: readonly Control[], slot: Slot): string | boolean {

@@ -279,6 +279,9 @@ class ValueField extends Field {
 
     set(value: unknown): void {
         const source = this.#sourceOf(value);
+        const target = currentEvent()?.target as Control | undefined;
+        // A password manager fills an input that has no focus.
+        this.checkSecret(target?.localName === "input" && target.value === value ? [target] : []);
         // A component can pass its value again for the key that has raised a question, which is no answer.
         if (this.question && JSON.stringify(value) === JSON.stringify(this.input) || !isChoosing() && this.isEcho(value, source)) {
             return this.#waitFor("");
@@ -436,6 +439,7 @@ export class SingleField extends Scope {
         const { comments } = this.options;
         if (this.#field) {
             this.#field.anchor = control;
+            this.#field.checkSecret(control && [control, ...control.querySelectorAll("input")]);
         }
         if (control !== this.#marked?.control || comments !== this.#marked?.comments) {
             this.#marked?.end();

@@ -70,6 +70,8 @@ export class TextControl {
             select: (position) => control.setSelectionRange(position, position),
         }, (collaborative, own) => new UndoSteps(collaborative, [own]));
         this.#load();
+        // The text can have the pending edits of an earlier page.
+        this.#follow(false);
         const element: HTMLElement = control;
         const { signal } = this.#closed;
         element.addEventListener("input", () => isUpdating(control) || (this.#held ? typedOn() : this.#write()), { signal });
@@ -103,11 +105,11 @@ export class TextControl {
         }
     }
 
-    /** Puts the words that a rejection has just taken back into the control. Nothing is written until `release`. */
-    hold(): void {
+    /** Puts the text with rejected words into the control, by default with those of this turn. Nothing is written until `release`. */
+    hold(text = this.#latest.text): void {
         if (!this.#held) {
             this.#held = { base: this.#stored, isOvertaken: false };
-            this.#keepingCaret(this.#latest.caret, () => changeValues([this.control], () => (this.control.value = this.#latest.text)));
+            this.#keepingCaret(this.#latest.caret, () => changeValues([this.control], () => (this.control.value = this.#visible(text))));
         }
     }
 

@@ -28,3 +28,10 @@ export const touches = (write: Write, path: Path, inAnyRow = false): boolean =>
 
 /** Whether an edit is one of a data structure. That of a node which was never in a tree is unknown. */
 export const isEditOf = ({ path }: UnsentEdit, structure: string): boolean => structure === "" || path.endsWith(`/${structure}`);
+
+/** Returns what a value has below some keys. */
+export const valueAt = (value: unknown, keys: Path): unknown => keys.reduce<unknown>((owner, key) => Object(owner)[key], value);
+
+/** Returns a text with the insertions and removals of some places. */
+export const withPlaces = (text: string, places: readonly EditPlace[]): string => places.reduce((before, { path: [from], value = "", end = from }) =>
+    before.slice(0, from as number) + String(value) + before.slice(end as number), text);

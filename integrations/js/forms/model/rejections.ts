@@ -6,7 +6,7 @@ import type { Outcome, WaitingWork } from "../../stores/shown.js";
 import type { UnsentEdit } from "../../thalweg.js";
 import type { Field } from "../field/field.js";
 import type { Problem } from "../options.js";
-import type { AddedRow } from "../rows/added-row.js";
+import type { RejectedRow } from "../rows/added-row.js";
 import type { Group } from "../saving/group.js";
 
 /** A bound field, with what a rejection has to do with it. */
@@ -43,11 +43,11 @@ export interface Facts {
     /** The edits that the user has entered, and no button has set. */
     readonly entered: readonly UnsentEdit[];
     /** The row whose addition is rejected, if the page can add it again or give it back to its controls. */
-    readonly row?: AddedRow | undefined;
+    readonly row?: RejectedRow | undefined;
     /** The rejected work, if it is in no field and waits for an invalid row. */
     readonly waiting?: WaitingWork | undefined;
-    /** The groups whose Save was taken back. */
-    readonly saves: readonly { readonly group: Group; readonly left: boolean }[];
+    /** The groups whose Save was taken back. If that was in an `earlier` page, they do not know the rows that it has removed. */
+    readonly saves: readonly { readonly group: Group; readonly left: boolean; readonly earlier?: boolean }[];
     readonly candidates: readonly Candidate[];
 }
 
@@ -56,7 +56,7 @@ export type Action =
     | { readonly type: "return" | "notice"; readonly field: Field; readonly problem: Problem | undefined }
     /** The field forgets its latest edit, or the earlier value. */
     | { readonly type: "forget" | "forgetEarlier"; readonly field: Field }
-    | { readonly type: "addAgain" | "refill"; readonly row: AddedRow }
+    | { readonly type: "addAgain" | "refill"; readonly row: RejectedRow }
     | { readonly type: "wait"; readonly work: WaitingWork }
     | { readonly type: "endSave" | "explain"; readonly group: Group }
     /** The status need not show the reason, nor the work if the controls of these fields have all of it. */
@@ -115,7 +115,7 @@ export function route(facts: Facts): { readonly outcome: Outcome; readonly actio
     const isForgotten = (each: Candidate) => each.reverted && (each.left || each.discarded);
     const shown = [...new Set([...takenBack, ...blamed])];
     // One rejection has all late writes, also those of other batches than the Save.
-    const withWork = groups.length > 0 && problem.code !== LATE_WRITE
+    const withWork = groups.length > 0 && problem.code !== LATE_WRITE && !saves.some(({ earlier }) => earlier)
         || isCovered([...corrected, ...takenBack.filter(({ isString }) => !isString || problem.code === INVALID_ROW)]);
     const isShown = groups.length + shown.length > 0;
     return {

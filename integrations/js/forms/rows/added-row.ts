@@ -9,10 +9,9 @@ import { copierOf } from "../model/sources.js";
 import type { Entered } from "./new-row.js";
 import type { Rows } from "./rows.js";
 
-/** A row that the user has added, until the service has decided on it. A rejection also takes back the later edits of the row. */
-export class AddedRow implements WaitingWork {
-    readonly kind = "row";
-    /** Whether the user has edited it since. */
+/** What the forms need of a new row after its rejection. */
+export class RejectedRow implements WaitingWork {
+    /** Whether the user has edited it since its addition. */
     isCorrected = false;
     /** Creates the row with its latest values. */
     copy!: () => unknown;
@@ -22,9 +21,28 @@ export class AddedRow implements WaitingWork {
 
     /**
      * @param index its place when it was added
-     * @param ids those of the edits that have added it
+     * @param form it is missing if an earlier page has added the row
      */
-    constructor(readonly list: Rows, readonly form: Form, readonly index: number, readonly ids: readonly unknown[]) {
+    constructor(readonly list: Rows, readonly index: number, readonly form?: Form) {}
+
+    get control(): Element {
+        return this.list.addingControl;
+    }
+
+    end(writes: boolean): boolean {
+        // Other rows may have waited for the same index.
+        return writes && this.list.addAgain(this, Infinity);
+    }
+}
+
+/** A row that the user has added, until the service has decided on it. A rejection also takes back the later edits of the row. */
+export class AddedRow extends RejectedRow {
+    readonly kind = "row";
+    declare readonly form: Form;
+
+    /** @param ids those of the edits that have added it */
+    constructor(list: Rows, form: Form, index: number, readonly ids: readonly unknown[]) {
+        super(list, index, form);
         const { source, page } = form;
         const remember = () => {
             this.copy = copierOf(source.value);
@@ -38,18 +56,9 @@ export class AddedRow implements WaitingWork {
             } else if (!source.removed()) {
                 remember();
                 this.isCorrected = true;
-                this.entered = this.entered && list.newRow?.withValuesOf(form, this.entered);
+                this.entered &&= list.newRow?.withValues((name) => source.slot(name)!.get(), this.entered.others);
             }
         }));
-    }
-
-    get control(): Element {
-        return this.list.addingControl;
-    }
-
-    end(writes: boolean): boolean {
-        // Other rows may have waited for the same index.
-        return writes && this.list.addAgain(this, Infinity);
     }
 
     /** Returns whether a rejection has taken back this row, and only its edits with it. */

@@ -6,6 +6,7 @@ import type { TreeChangeEvents } from "../../thalweg-tree.js";
 import type { Container } from "../../thalweg.js";
 import { isReachedByKey, isUnnoticed } from "../browser/attention.js";
 import type { Field } from "../field/field.js";
+import type { Rows } from "./rows.js";
 
 type Change = TreeChangeEvents["nodeChanged"];
 
@@ -27,6 +28,8 @@ export class Lists {
     /* While edits are pending: the rows whose index has belonged to another row, and the greatest length of each list. */
     readonly #shifted = new Set<unknown>();
     readonly #lengths = new Map<unknown, number>();
+    /** Those whose rows `bindForm` renders. */
+    readonly bound = new Set<Rows>();
     /** The field that has had the focus last. */
     latest: Field | undefined;
 

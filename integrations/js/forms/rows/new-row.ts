@@ -17,7 +17,7 @@ import type { Form } from "../form.js";
 import type { Doubt } from "../model/entry.js";
 import { REQUIRED, withoutEnter } from "../model/problems.js";
 import { endsWithName } from "../model/rejections.js";
-import { rowContent, rowSlot, type Slot } from "../model/sources.js";
+import { rowContent, rowSlot, withValue, type Slot } from "../model/sources.js";
 import { chosenIn, isChoice, isSelect, parse, show, showChosen, textFor, type Control } from "../model/values.js";
 import type { Answer, Problem } from "../options.js";
 import type { AddedRow } from "./added-row.js";
@@ -226,9 +226,9 @@ export class NewRow {
         this.firstControl?.focus();
     }
 
-    /** Returns the texts of an added row after it was edited. */
-    withValuesOf({ source }: Form, { others }: Entered): Entered {
-        return { others, texts: new Map(this.#inputs.map(({ name, controls }) => [name, textFor(controls, source.slot(name)!)])) };
+    /** Returns the texts for the values of a row. */
+    withValues(valueOf: (name: string) => unknown, others: Entered["others"] = new Map()): Entered {
+        return { others, texts: new Map(this.#inputs.map(({ name, controls, slot }) => [name, textFor(controls, withValue(slot, valueOf(name)))])) };
     }
 
     /** Whether the user has not begun the next row, so that the controls can take a rejected one. */

@@ -17,7 +17,7 @@ import { REMOVE_FOR_GOOD } from "../model/problems.js";
 import { identifierOf, isNode, rowContent, rowSlot } from "../model/sources.js";
 import { CONFIRMATION, isConfirmed } from "../saving/buttons.js";
 import type { Group } from "../saving/group.js";
-import { AddedRow } from "./added-row.js";
+import { AddedRow, RejectedRow } from "./added-row.js";
 import { NewRow } from "./new-row.js";
 import { Removals } from "./removals.js";
 
@@ -61,6 +61,7 @@ export class Rows {
         this.#rendered = [...element.querySelectorAll<HTMLElement>(":scope > [data-thalweg-row]")];
         this.#closed.signal.addEventListener("abort", form.source.watch(this.name, () => this.refresh()));
         form.root.addEventListener("click", (event) => this.#click(event), this.#closed);
+        form.page.lists.bound.add(this);
     }
 
     forms(): Form[] {
@@ -92,6 +93,11 @@ export class Rows {
     /** Returns whether each row has an element with an id. */
     repeats(id: string): boolean {
         return this.#template.content.getElementById(id) !== null;
+    }
+
+    /** The names of the controls in a row. */
+    get names(): string[] {
+        return Array.from(this.#template.content.querySelectorAll("[name]"), (each) => each.getAttribute("name")!);
     }
 
     findRowButtons(row: Form): void {
@@ -146,12 +152,12 @@ export class Rows {
     }
 
     /** Adds a rejected row again, with the values that the user has given it since. Returns whether that has succeeded. */
-    addAgain(rejected: AddedRow, index = rejected.index): boolean {
+    addAgain(rejected: RejectedRow, index = rejected.index): boolean {
         const { latest } = this.form.page.lists;
         return this.#edit(() => {
             const added = this.#insert(rejected.copy(), index)!;
             added.entered = rejected.entered;
-            if (latest?.scope === rejected.form && !activeElement()) {
+            if (latest && latest.scope === rejected.form && !activeElement()) {
                 added.form.focus(latest.name);
             }
         });
@@ -335,7 +341,8 @@ export class Rows {
 
     close(): void {
         const { invalidRow } = this.form.page;
-        invalidRow.waiting.forEach((work) => work instanceof AddedRow && work.list === this && invalidRow.end(work, "return"));
+        invalidRow.waiting.forEach((work) => work instanceof RejectedRow && work.list === this && invalidRow.end(work, "return"));
+        this.form.page.lists.bound.delete(this);
         this.#closed.abort();
         this.#removals.clear();
         this.#newRow?.close();

@@ -12,7 +12,7 @@ import { isEditOf } from "../model/operations.js";
 import { problemOf } from "../model/problems.js";
 import { endsWithName, route, type Action, type Candidate, type Facts } from "../model/rejections.js";
 import type { Page } from "../page.js";
-import type { AddedRow } from "../rows/added-row.js";
+import { EarlierEdits, type Recalled } from "./earlier.js";
 import { isDraft } from "./unsaved.js";
 
 export class Decisions {
@@ -21,19 +21,25 @@ export class Decisions {
     /* The fields that show a rejection. */
     readonly #rejected = new Set<Field>();
     #writes = 0;
+    readonly earlier: EarlierEdits;
 
     /** @param fields the bound ones */
-    constructor(private readonly container: Container, private readonly page: Page, private readonly fields: ReadonlySet<Field>) {}
+    constructor(private readonly container: Container, private readonly page: Page, private readonly fields: ReadonlySet<Field>) {
+        this.earlier = new EarlierEdits(container, page, fields, (rejected, recalled) => this.#reject(rejected, recalled));
+    }
 
     watch(): Unsubscribe {
-        const { container } = this;
-        return all(
-            // A rejection can be reported in the same turn.
-            container.on("saved", () => void setTimeout(() => container.dirty || this.#settle())),
+        const { container, earlier } = this;
+        let isPast = true;
+        const unsubscribe = all(
+            container.on("saved", () => this.#settleSoon()),
             // A listener of this event must not edit.
             container.on("changed", () => queueMicrotask(() => this.page.invalidRow.check())),
-            onFailedEdit(container, (rejected) => this.#reject(rejected)),
+            onFailedEdit(container, (rejected) => earlier.receive(rejected, isPast)),
+            isDraft(container) ? undefined : earlier.watch(),
         );
+        isPast = false;
+        return unsubscribe;
     }
 
     /** Call it for each edit of the user, after which earlier rejections are outdated. */
@@ -47,6 +53,11 @@ export class Decisions {
         this.#rejected.delete(field);
     }
 
+    /* A rejection can be reported in the same turn. */
+    #settleSoon(): void {
+        setTimeout(() => this.container.dirty || this.#settle());
+    }
+
     #settle(): void {
         const { pending, lists, repetition } = this.page;
         const repeated = repetition.fields;
@@ -58,21 +69,26 @@ export class Decisions {
         this.page.invalidRow.check();
     }
 
-    #reject(rejected: RejectedEdit): void {
-        const row = this.page.pending.all("row").find((each) => each.isRejectedBy(rejected));
-        const facts = this.#factsOf(rejected, row);
-        const waiting = facts.problem.code === INVALID_ROW ? row ?? this.#heldWords(rejected) : undefined;
+    #reject(rejected: RejectedEdit, recalled: Recalled): void {
+        const row = recalled.row ?? this.page.pending.all("row").find((each) => each.isRejectedBy(rejected));
+        const facts = this.#factsOf(rejected, { ...recalled, row });
+        const waiting = facts.problem.code === INVALID_ROW ? row ?? (recalled.isPast ? undefined : this.#heldWords(rejected)) : undefined;
         const { outcome, actions } = route({ ...facts, waiting });
-        this.page.pending.set(row?.form.source.value, undefined);
+        this.page.pending.set(row?.form?.source.value, undefined);
         if (outcome === "shown" && isPressed()) {
             this.isRejectionUnseen = true;
             afterPress(() => setTimeout(() => (this.isRejectionUnseen = false)));
         }
-        if (rejected.code === LATE_WRITE) {
-            this.page.lateWrites.note(facts.candidates.flatMap(({ edits = [], left }) => (left ? [] : edits)));
-        }
         actions.forEach((action) => this.#perform(action, rejected, facts, outcome));
-        this.page.outcomes.tell(outcome);
+        if (recalled.isPast) {
+            // The form may have reported it while its control was missing.
+            if (actions.some(({ type }) => type === "return")) {
+                this.page.clearReport();
+            }
+            this.container.connected().then(() => this.#settleSoon(), () => {});
+        } else {
+            this.page.outcomes.tell(outcome);
+        }
     }
 
     /* Makes an editor keep its words, if they are all that is rejected. */
@@ -81,7 +97,7 @@ export class Decisions {
         return hold?.();
     }
 
-    #factsOf(rejected: RejectedEdit, row: AddedRow | undefined): Facts {
+    #factsOf(rejected: RejectedEdit, { row, groups = [], isPast = false }: Recalled): Facts {
         const { pending, invalidRow } = this.page;
         const fields = new Set([...pending.all("field").map(({ field }) => field), ...this.fields]);
         const candidates = Array.from(fields, (field) => this.#candidateOf(field, rejected));
@@ -90,11 +106,12 @@ export class Decisions {
         const problem = problemOf(rejected);
         return {
             // Only the merge of a draft sends its edits again.
-            problem: problem.code === INVALID_ROW && !isDraft(this.container) ? invalidRow.reject(rejected, problem) : problem,
+            problem: problem.code === INVALID_ROW && !isDraft(this.container) ? invalidRow.reject(rejected, problem, isPast) : problem,
             path: rejected.field,
             entered: rejected.edits.filter((edit) => !isClicked(edit)),
             row: row?.isCorrected || row?.entered && row.list.newRow?.isEmpty ? row : undefined,
-            saves: pending.all("save").filter(({ group }) => group.isTakenBack(reverted)),
+            saves: [...pending.all("save").filter(({ group }) => group.isTakenBack(reverted)),
+                ...groups.map((group) => ({ group, left: false, earlier: true }))],
             candidates,
         };
     }
@@ -118,7 +135,7 @@ export class Decisions {
         };
     }
 
-    #perform(action: Action, rejected: RejectedEdit, { problem, entered }: Facts, outcome: Outcome): void {
+    #perform(action: Action, rejected: RejectedEdit, { problem, entered, candidates }: Facts, outcome: Outcome): void {
         const { page, container } = this;
         switch (action.type) {
             case "return":
@@ -133,7 +150,7 @@ export class Decisions {
             case "forgetEarlier":
                 return page.pending.editOf(action.field).forgetCorrected(rejected);
             case "addAgain":
-                return void action.row.list.addAgain(action.row);
+                return action.row.list.addAgain(action.row) ? undefined : page.unsaved.giveBack(action.row.value);
             case "wait":
                 page.invalidRow.wait(action.work, problem, page.anyScope);
                 return markShown(container, rejected, { withWork: true, settled: () => !page.invalidRow.waiting.includes(action.work) });
@@ -143,14 +160,18 @@ export class Decisions {
                 return action.group.takeBack();
             case "explain":
                 return action.group.explain(problem);
-            case "hide": {
-                const unsaved = () => action.fields.some((field) => field.typed || field.waitsForRow);
-                const writes = this.#writes;
-                const isObsolete = () => outcome === "corrected" || entered.length === 0 || this.#writes > writes;
-                // The device keeps an open question itself.
-                const settled = problem.code === LATE_WRITE ? () => true : unsaved() ? () => !unsaved() : isObsolete;
-                return markShown(container, rejected, { withWork: action.withWork, settled });
-            }
+            case "hide":
+                return rejected.edits.forEach((edit) => {
+                    const own = candidates.filter(({ field, edits }) => action.fields.includes(field) && edits?.includes(edit));
+                    const fields = own.length > 0 ? own.map(({ field }) => field) : action.fields;
+                    const unsaved = () => fields.some((field) => field.typed || field.waitsForRow);
+                    const writes = this.#writes;
+                    const isObsolete = () => outcome === "corrected" || entered.length === 0 || this.#writes > writes;
+                    // The device keeps an open question itself.
+                    const settled = problem.code === LATE_WRITE ? () => true : unsaved() ? () => !unsaved() : isObsolete;
+                    const withWork = action.withWork || own.some(({ isString }) => !isString || problem.code === INVALID_ROW);
+                    markShown(container, { edits: [edit] }, { withWork, settled });
+                });
             case "report":
                 return displaysOf(container).statuses > 0 ? undefined : page.report(problemOf(rejected));
         }

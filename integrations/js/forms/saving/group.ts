@@ -3,6 +3,7 @@
 import { acceptClick } from "../../internal/clicks.js";
 import { activeElement } from "../../internal/focus.js";
 import { recordIds } from "../../internal/hooks.js";
+import { capture } from "../../internal/listen.js";
 import { afterPress } from "../../internal/press.js";
 import { INVALID_ROW } from "../../internal/rejections.js";
 import { SEND_FAILED } from "../../internal/sending.js";
@@ -41,11 +42,7 @@ function recordEnter(event: KeyboardEvent): void {
 const bound = new WeakSet<Element>();
 
 /** Warns of Save buttons that nothing binds, until the returned function is called. Component libraries render dialogs at the end of the body. */
-export function watchUnboundButtons(): Unsubscribe {
-    const page = globalThis.document as Document | undefined;
-    page?.addEventListener("click", warnIfUnbound, true);
-    return () => page?.removeEventListener("click", warnIfUnbound, true);
-}
+export const watchUnboundButtons = (): Unsubscribe => capture(["click"], warnIfUnbound);
 
 function warnIfUnbound({ target }: Event): void {
     const button = (target as Partial<Element>).closest?.(SAVE);

@@ -36,8 +36,12 @@ export class InvalidRow {
     /** @param fields the bound ones */
     constructor(private readonly container: Container, private readonly page: Page, private readonly fields: ReadonlySet<Field>) {}
 
-    /** Marks the invalid fields of a rejection, and returns the problem for the values that wait. */
-    reject(rejected: RejectedEdit, problem: Problem): Problem {
+    /**
+     * Marks the invalid fields of a rejection, and returns the problem for the values that wait.
+     *
+     * @param isPast whether the forms have not seen what has happened since
+     */
+    reject(rejected: RejectedEdit, problem: Problem, isPast: boolean): Problem {
         const { code } = problem;
         // The message refers to the marks, so it needs one that the user can see for each violation.
         let isMarked = true;
@@ -53,7 +57,7 @@ export class InvalidRow {
         if (!isMarked) {
             this.fields.forEach((field) => this.#watched.set(field, field.context()));
         }
-        this.#mayBeCorrected ||= this.container.dirty && !this.#hasRetried;
+        this.#mayBeCorrected ||= isPast || this.container.dirty && !this.#hasRetried;
         return isMarked ? OTHER_INVALID : problem;
     }
 

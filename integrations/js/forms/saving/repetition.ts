@@ -52,6 +52,12 @@ export class Repetition {
         }
     }
 
+    /** Call it for the edits of an earlier page, beginning with the last. */
+    wroteEarlier(field: Field): void {
+        const node = field.scope.source.value;
+        this.#latest.set(node, this.#latest.get(node) ?? field);
+    }
+
     forget(field: Field): void {
         this.#choices.delete(field);
     }

@@ -17,6 +17,8 @@ export interface Sent {
     readonly seen: readonly unknown[];
     /** Those of its operations. */
     readonly ids: readonly unknown[];
+    /** For a string whose control has not seen the rejection: its text with the rejected words. */
+    readonly words?: string | undefined;
 }
 
 /** The edits of one field on which the service has not decided yet. */
@@ -30,7 +32,22 @@ export class FieldEdit {
     /* The ids of each earlier edit. */
     readonly #corrected: Sent["ids"][] = [];
 
+    /* The ids of those that an earlier page has made. */
+    #recalled: Sent["ids"] = [];
+
     constructor(readonly field: Field) {}
+
+    /** Replaces the latest edit by those of an earlier page. */
+    recall(sent: Sent): void {
+        this.latest = undefined;
+        this.add(sent);
+        this.#recalled = sent.ids;
+    }
+
+    /** Adds stored values that the user has known in an earlier page. */
+    see(values: readonly unknown[]): void {
+        this.latest &&= { ...this.latest, seen: [...this.latest.seen, ...values] };
+    }
 
     add(sent: Sent): void {
         if (this.latest && sent.text !== undefined) {
@@ -51,7 +68,7 @@ export class FieldEdit {
         const ids = new Set([this.latest?.ids, ...this.#corrected].flat());
         const [path, mayHaveMoved] = [source.storedPath(name), page.lists.mayHaveMoved(source.value)];
         // An undo is no edit of the field, so only its path tells. That may be another row's if rows have moved.
-        return string !== undefined ? own : own.filter((edit) => (!mayHaveMoved || ids.has(edit.id))
+        return string !== undefined ? own : own.filter((edit) => this.#recalled.includes(edit.id) || (!mayHaveMoved || ids.has(edit.id))
             && writesOf(placesOf(container, edit)).some((write) => touches(write, path, mayHaveMoved)));
     }
 

@@ -3,7 +3,6 @@
 import { markEdited } from "../../internal/hooks.js";
 import { originOf } from "../../internal/origin.js";
 import { hasStore, isForeign, KeptValues, type Kept } from "../../stores/kept.js";
-import type { UnsavedField } from "../../stores/shown.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import { typedValuesOf, type ReturnedValue } from "../../stores/typed.js";
 import { workOf } from "../../stores/work.js";
@@ -52,8 +51,8 @@ const findDialogs = () => active.forEach(({ typed }) => typed.forEach((field) =>
 /** The unsaved values of one container. */
 export class Unsaved {
     readonly #typed = new Set<Field>();
-    /* The values of buttons that wait for the service, those of new rows, and texts that a component has yet to pass on. */
-    readonly #waiting = new Set<Kept>();
+    /** The values of buttons that wait for the service, those of new rows, and texts that a component has yet to pass on. */
+    readonly waiting = new Set<Kept>();
     readonly #returned = new Map<Kept, ReturnedValue>();
     /* Emptied controls and marked rows. The status has nothing to show for them, but without them a group would come back in part. */
     readonly #blanks = new Set<Kept>();
@@ -138,11 +137,11 @@ export class Unsaved {
             // They move to the next container of the document.
             return this.#returned.size > 0 && this.#device?.exists() === true;
         }
-        return !(isDraft(container) && container.disposed) && this.#typed.size + this.#waiting.size + this.#returned.size > 0;
+        return !(isDraft(container) && container.disposed) && this.#typed.size + this.waiting.size + this.#returned.size > 0;
     }
 
     #atRisk(): boolean {
-        return this.#exist() && (this.#returned.size > 0 && !this.#stored || this.#waiting.size + this.#typed.size > 0);
+        return this.#exist() && (this.#returned.size > 0 && !this.#stored || this.waiting.size + this.#typed.size > 0);
     }
 
     #load(): void {
@@ -166,12 +165,12 @@ export class Unsaved {
 
     #keep(): void {
         const typed = this.#keepsTyped ? [...Array.from(this.#typed, (field) => field.kept()),
-            ...this.#waiting].filter(({ secret }) => !secret) : [];
+            ...this.waiting].filter(({ secret }) => !secret) : [];
         this.#stored = this.#device?.write([...typed, ...this.#returned.keys()]) === true && hasStore(this.container);
     }
 
     #publish(): void {
-        const unsaved = this.#typed.size + this.#waiting.size > 0 || this.#fadeTimer !== undefined
+        const unsaved = this.#typed.size + this.waiting.size > 0 || this.#fadeTimer !== undefined
             || [...interrupted.values()].some(({ owner }) => owner === this);
         if (unsaved && isDraft(this.container)) {
             markEdited(this.container);
@@ -193,12 +192,6 @@ export class Unsaved {
     /** The fields with a value that is not written yet. */
     get typed(): Field[] {
         return [...this.#typed];
-    }
-
-    /** The values that wait outside fields, without secrets. */
-    get waiting(): UnsavedField[] {
-        return [...this.#waiting].filter(({ secret, text }) => !secret && text.trim() !== "")
-            .map(({ name, label, text, words = text }) => ({ name, label, words }));
     }
 
     /** Whether a record of the device is on its way. */
@@ -234,9 +227,10 @@ export class Unsaved {
     /** Counts a value as unsaved until the returned function is called. */
     wait(value: Kept): Unsubscribe {
         const changed = () => (this.#keep(), this.#publish());
-        this.#waiting.add(value);
+        this.waiting.add(value);
+        this.dropDoubles();
         changed();
-        return () => this.#waiting.delete(value) && changed();
+        return () => this.waiting.delete(value) && changed();
     }
 
     /* Whether both are for the same document and user, as a container and its replacement are. */
@@ -338,6 +332,13 @@ export class Unsaved {
             this.offerArrived();
             this.#handOver();
         }
+    }
+
+    /** Drops the values of an earlier page that are back in their controls, because returned work has had them, too. */
+    dropDoubles(): void {
+        const shown = [...this.typed.map((field) => field.kept()), ...this.waiting];
+        [...this.#returned.keys()].filter(({ name, text, cause }) => cause === "reasonPageEnded"
+            && shown.some((each) => each.name === name && each.text === text)).forEach((value) => this.#dismiss(value));
     }
 
     #handOver(): void {

@@ -309,9 +309,9 @@ class ReturnedItemsTest {
     void noItemHasASecret(Way way) {
         open(way);
         EditIds ids = ContainerRuntime.of(bob.container()).submissions.ids;
-        ids.secret = true;
+        ids.secret = _ -> true;
         play(bob, "rename a forbidden");
-        ids.secret = false;
+        ids.secret = null;
         settle();
         reopen(way);
 
@@ -328,9 +328,9 @@ class ReturnedItemsTest {
         bob.container().disconnect();
         play(bob, "add forbidden todo");
         EditIds ids = ContainerRuntime.of(bob.container()).submissions.ids;
-        ids.secret = true;
+        ids.secret = _ -> true;
         play(bob, "rename forbidden hunter2");
-        ids.secret = false;
+        ids.secret = null;
         bob.container().connect();
         settle();
         reopen(way);

@@ -89,7 +89,7 @@ class LateWritesIT extends CompleteForms {
     void aSaveIsTakenBackAsAWholeAfterAReload() throws IOException {
         saveLate();
         reload();
-        assertThat(errors()).hasText(new String[] {changedTo("Screws"), UNFINISHED});
+        assertThat(errors()).hasText(changedTo("Screws"));
         keepAndSave();
     }
 

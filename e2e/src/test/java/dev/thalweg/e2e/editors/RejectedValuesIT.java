@@ -133,13 +133,17 @@ class RejectedValuesIT extends CompleteForms {
     }
 
     @Test
-    void aWaitingRowIsReturnedAfterAReload() throws IOException {
+    void aWaitingRowGoesOnWaitingAfterAReload() throws IOException {
         storeCity(INVALID);
         show(FORM);
         add("axe");
         assertThat(ada.getByText("axe: " + WAITS)).isVisible();
         ada.reload();
-        assertThat(status()).containsText("axe");
+        assertThat(ada.getByText("axe: " + WAITS)).isVisible();
+        assertThat(status()).hasText("Not saved yet");
+        storeCity("Bonn");
+        awaitStored(order -> order.lines().stream().map(Line::article).toList(), List.of("saw", "axe"));
+        awaitSaved();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.thalweg.web.module.internal;
 
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.EditIds;
+import dev.thalweg.container.internal.work.ReturnedStates;
 import dev.thalweg.container.internal.work.UnsentEdits;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -11,11 +12,21 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
-/** Lets forms learn the ids of their edits and mark secrets, and the status learn the places of stored edits; see {@code hooks.ts}. */
+/** Lets forms learn the ids of their edits, mark secrets and settle returned edits, and the status learn the places of stored edits; see {@code hooks.ts}. */
 final class EditHooks {
     @JSFunctor
-    private interface Flag extends JSObject {
-        void set(boolean value);
+    private interface Test extends JSObject {
+        boolean test(JSObject edit);
+    }
+
+    @JSFunctor
+    private interface Secrets extends JSObject {
+        void set(Test test);
+    }
+
+    @JSFunctor
+    private interface Settle extends JSObject {
+        void run(String ids);
     }
 
     @JSFunctor
@@ -33,7 +44,8 @@ final class EditHooks {
     static void install(JsContainer document, ContainerRuntime container) {
         EditIds ids = container.submissions.ids;
         LastId last = () -> Js.array(List.of(JsonValue.of(ids.origin), JsonValue.of(ids.count)));
-        define(document, last, secret -> ids.secret = secret, edit -> {
+        Secrets secrets = test -> ids.secret = edit -> test.test(Js.out(UnsentEdits.of(edit, "").toJson()));
+        define(document, last, secrets, settled -> ReturnedStates.settle(container, settled), edit -> {
             try {
                 return Js.out(UnsentEdits.withPlaces(UnsentEdits.read(Js.value(edit, "edit")), container).toJson()
                         .get("places"));
@@ -43,7 +55,8 @@ final class EditHooks {
         });
     }
 
-    @JSBody(params = {"container", "last", "secret", "places"}, script = """
-            container[Symbol.for('thalweg.edits')] = {lastId: last, setSecret: secret, placesOf: places};""")
-    private static native void define(Object container, LastId last, Flag secret, Places places);
+    @JSBody(params = {"container", "last", "secrets", "settle",
+        "places"}, script = """
+            container[Symbol.for('thalweg.edits')] = {lastId: last, setSecrets: secrets, settle: settle, placesOf: places};""")
+    private static native void define(Object container, LastId last, Secrets secrets, Settle settle, Places places);
 }

@@ -414,11 +414,13 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
         EditMarks marks = kept != null ? kept
                 : new EditMarks(late.marks(this, operation, ChannelDriver.marks(object)));
         kept = null;
+        PendingOp.Edit edit = new PendingOp.Edit(this, operation, envelope(marked), undoes, false, marks);
         if (marks.id.isEmpty()) {
-            marks.id = container.submissions.ids.next();
-            marks.secret = container.submissions.ids.secret;
+            EditIds ids = container.submissions.ids;
+            marks.id = ids.next();
+            marks.secret = ids.secret != null && ids.secret.test(edit);
         }
-        add(new PendingOp.Edit(this, operation, envelope(marked), undoes, false, marks));
+        add(edit);
     }
 
     private void add(PendingOp.Edit edit) {

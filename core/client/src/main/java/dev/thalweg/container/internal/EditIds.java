@@ -1,13 +1,16 @@
 package dev.thalweg.container.internal;
 
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /** Makes the ids of a container's edits. They survive resubmissions and stores, and are never sent. */
 public final class EditIds {
     /** What they begin with. Where work outlasts the program, it tells them from those of other openings. */
     public String origin = "";
     /** How many there are. */
     public int count;
-    /** Whether the edits that are made now write a secret, which no returned work may have. */
-    public boolean secret;
+    /** Tells whether a new edit has a secret, which no returned work may have. */
+    public @Nullable Predicate<PendingOp> secret;
 
     public String next() {
         return origin + ++count;

@@ -71,7 +71,8 @@ public class EditDescriptions {
             if (users != null) {
                 json = json.with(UnsentEdits.USERS, new JsonArray(new ArrayList<>(users)));
             }
-            places.add(place.with(marks.secret ? EditMarks.without(json, "value") : json));
+            places.add(place.with(marks.secret ? EditMarks.without(EditMarks.without(json, "value"), "replaced")
+                    : json));
         }
         return places;
     }

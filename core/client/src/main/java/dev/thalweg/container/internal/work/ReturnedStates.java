@@ -11,6 +11,7 @@ import dev.thalweg.container.internal.device.StoredCopy;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.Listeners;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Subscription;
@@ -188,6 +189,23 @@ public class ReturnedStates {
     void saving(PendingOp.Edit edit) {
         if (laterValues.settle(states(), edit, container.submissions.ids)) {
             deliverSoon();
+        }
+    }
+
+    /**
+     * Takes some edits out of a container's items, because their author has answered for them.
+     *
+     * @param ids as a JSON array
+     */
+    public static void settle(ContainerRuntime container, String ids) {
+        ReturnedStates list = Objects.requireNonNull(container.submissions.returns.list);
+        for (ReturnedState state : list.states()) {
+            List<UnsentEdit> edits = new ArrayList<>();
+            state.edits.forEach(edit -> edits.add(!ids.contains("\"" + edit.id() + "\"") ? edit
+                    : UnsentEdits.with(edit, List.of(), edit.labels().with(UnsentEdits.SETTLED, JsonValue.of(true)))));
+            if (!edits.equals(state.edits)) {
+                list.replace(state, edits);
+            }
         }
     }
 

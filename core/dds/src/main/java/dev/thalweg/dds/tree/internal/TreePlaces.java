@@ -59,6 +59,9 @@ final class TreePlaces {
         } else if (node != null) {
             json.put("value", fieldsOf(node));
         }
+        if (sets && step.name.tree != null) {
+            json.putIfPresent("replaced", step.name.tree.value());
+        }
         int index = step.target instanceof Cell cell ? Cells.before(cell, true) : 0;
         Node after = index == 0 || place == null ? null : place.owner.element(index - 1);
         if (after != null) {
