@@ -12,7 +12,7 @@ import { declare } from "./description.js";
 import { watchFormats } from "./formats.js";
 import type { Load } from "./modules.js";
 import { recordView, type RecordView } from "./record.js";
-import type { Responses, RowLink } from "./requests.js";
+import type { Refusal, Responses, RowLink } from "./requests.js";
 
 /** What an element knows of its document before any module has arrived. */
 export interface DocumentRequest {
@@ -53,8 +53,8 @@ let cache = new Cache<Container>();
 export const detailsOf = (container: Container): Opened => opened.get(container)!;
 
 /* With Turbo and htmx, a page outlives a login. The status shows the work of a client's documents together, so each user has their own. */
-function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Responses, store: string | undefined): Connection {
-    const key = JSON.stringify([options.url, options.tenant, userIdOf(token), link.full, store]);
+function connectionOf(Client: typeof ThalwegClient, options: Responses["options"], user: unknown, full: boolean, store: string | undefined): Connection {
+    const key = JSON.stringify([options.url, options.tenant, user, full, store]);
     let connection = connections.get(key);
     if (!connection) {
         const tokens = new Map<string, string>();
@@ -76,7 +76,7 @@ async function open({ name, store, load }: DocumentRequest, responses: Responses
     const { link, token } = responses;
     const module = await load(link.full ? "thalweg-full.js" : "thalweg-app.js");
     const { schema, configurations } = typeof responses.schema === "function" ? responses.schema(module) : declare(responses.schema, module);
-    const { client, tokens, linked } = connectionOf(module.ThalwegClient, responses, store);
+    const { client, tokens, linked } = connectionOf(module.ThalwegClient, responses.options, userIdOf(token), link.full, store);
     const note = (container: Container) => {
         opened.set(container, { client, link, record: recordView(container, link.tree, configurations[link.tree]), user: userIdOf(token) });
         watchFormats(container);
@@ -92,6 +92,14 @@ async function open({ name, store, load }: DocumentRequest, responses: Responses
         return note(await opener.open((next) => replace(note(next)), wanted));
     } finally {
         tokens.delete(name);
+    }
+}
+
+/* The tab may have work for a document that was deleted. A client lists it for the status once its own token has been refused. */
+async function findLeftWork({ name, store, load }: DocumentRequest, { userId, options }: Refusal): Promise<void> {
+    if (userId !== undefined && Object.keys(sessionStorage).some((key) => key.startsWith("thalweg/"))) {
+        const { client } = connectionOf((await load("thalweg-app.js")).ThalwegClient, await options, userId, false, store);
+        await (await client.openExisting(name, { initialObjects: {} })).close();
     }
 }
 
@@ -121,6 +129,7 @@ export async function openingOf(source: DocumentRequest): Promise<OpeningStore<C
         async open(replace, wanted) {
             const responses = first ?? source.ask();
             first = undefined;
+            responses.catch((error: Refusal) => findLeftWork(source, error)).catch(() => {});
             return open(source, await responses, replace, wanted);
         },
         work: workOf,

@@ -77,6 +77,13 @@ function fetched(url: string): () => Promise<Linked> {
     };
 }
 
+/** What the error has if the token was refused. */
+export interface Refusal {
+    /** The user who has logged in, if any. */
+    readonly userId?: unknown;
+    readonly options: Promise<BackendOptions>;
+}
+
 /** Rejects like `backendOptions`, with `status` and `retryable`. */
 export async function request(name: string, tenant: string | undefined, language: string | undefined,
     importSchema: ImportSchema | undefined): Promise<Responses> {
@@ -91,7 +98,7 @@ export async function request(name: string, tenant: string | undefined, language
     const linked = importSchema && !fetch ? imported(url, importSchema) : fetched(`${url}&format=json`);
     options.catch(() => {});
     // The token's refusal is the one that explains most.
-    const granted = { token: await token, options: await options };
+    const granted = { token: await token.catch((error: object) => Promise.reject(Object.assign(error, { options }))), options: await options };
     const { link, schema } = await linked();
     // In a rolling deployment, the token can be from another release than the schema.
     if (link.parts && scopesAfter("linked:", granted.token).some((parts) => parts !== link.parts)) {

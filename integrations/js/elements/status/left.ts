@@ -6,6 +6,7 @@ import { outdatedForms } from "../../stores/outdated.js";
 import { fullQuota } from "../../stores/quota.js";
 import type { DocumentWork } from "../../stores/work.js";
 import type { Messages } from "../messages/index.js";
+import { inWords } from "../values.js";
 import type { Covered, Waiting } from "./documents.js";
 import { removalNotices } from "./forms.js";
 import type { Notice } from "./notices.js";
@@ -54,7 +55,7 @@ export function errorText(error: unknown, texts: Messages): string | undefined {
     return closingText({ status: 0, ...Object(error) as object }, texts);
 }
 
-export const typedWords = (typed: readonly Kept[]): Words[] => typed.map(({ label, text, words = text }) => ({ label, text: words }));
+export const typedWords = (typed: readonly Kept[]): Words[] => typed.map(({ name, label = inWords(name), text, words = text }) => ({ label, text: words }));
 
 /** Returns the notice for work that a closed page has left in the store, and that could not be sent. */
 export function waitingNotice({ id, error, refused, typed = [], hide, discard, retry }: Waiting, texts: Messages): Notice {

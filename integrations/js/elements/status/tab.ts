@@ -1,13 +1,16 @@
 // What thalweg-status says about the work that earlier pages have left in the tab, for documents that are not open.
 
-import type { LeftRecord, TabBacklog } from "../../internal/hooks.js";
+import { placesOf, type LeftRecord, type TabBacklog } from "../../internal/hooks.js";
 import { parse } from "../../stores/kept.js";
-import type { UnsentEdit } from "../../thalweg.js";
+import { lastOf } from "../../stores/places.js";
+import type { EditPlace } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { plainReason } from "../reasons.js";
+import { inWords, isHandle, isUuid } from "../values.js";
+import { inText } from "./forms.js";
 import { errorText, typedWords } from "./left.js";
 import type { Notice } from "./notices.js";
-import { wordsOf, type Words, type Work } from "./words.js";
+import { without, wordsOf, type Words, type Work } from "./words.js";
 
 export interface LeftDocument {
     readonly id: string;
@@ -19,16 +22,28 @@ export interface LeftDocument {
 /* A record can have a day's typing. */
 const found = new WeakMap<LeftRecord, Words[]>();
 
-/* Without its tree, a pending edit has no places. The content that it has built still has the strings. */
-function stringsIn({ operation, places }: UnsentEdit): Words[] {
-    const values: unknown[] = [];
-    JSON.stringify(operation, (name, value) => (name === "builds" ? void values.push(value?.trees?.data) : value));
-    return values.flat(Infinity).flatMap((text) => (typeof text === "string" && places.length === 0 ? { text } : []));
+/* Whether a place writes the fields of a tree, or a simple value of a map. */
+const isField = ({ action, path, identifiers, value }: EditPlace) => (identifiers
+    ? action === "insert" || typeof path.at(-1) === "string" : action === "set" && typeof path.at(-1) === "string" && typeof value !== "object");
+
+/* No page has the controls, so the keys stand for their labels. */
+function fieldsIn(key: string, value: unknown, texts: Messages): Words[] {
+    if (typeof value !== "object" || value === null) {
+        return isUuid(String(value)) ? [] : [{ label: inWords(key), text: inText(value, texts) }];
+    }
+    return Object.entries(isHandle(value) ? {} : value)
+        .flatMap(([name, member]) => (member === "" ? [] : fieldsIn(Array.isArray(value) ? key : name, member, texts)));
 }
 
-function wordsIn(record: LeftRecord): Words[] {
-    const words = found.get(record)
-        ?? [...wordsOf([record as Work]), ...record.edits!.flatMap(stringsIn), ...typedWords(parse(sessionStorage.getItem(record.key!)))];
+function wordsIn(record: LeftRecord, texts: Messages): Words[] {
+    const { document, edits } = record as Work;
+    const placesIn = (structure: string) => edits.filter(({ path }) => path === structure).flatMap((edit) => placesOf(document, edit));
+    const words = found.get(record) ?? [
+        ...[...new Set(edits.map(({ path }) => path))].flatMap((structure) => lastOf(placesIn(structure)).filter(isField))
+            .flatMap(({ action, path, value }) => fieldsIn(path.findLast((key) => typeof key === "string") ?? "", action === "remove" ? "" : value, texts)),
+        ...wordsOf([without({ document, edits }, isField)]),
+        ...typedWords(parse(sessionStorage.getItem(record.key!))),
+    ];
     found.set(record, words);
     return words;
 }
@@ -47,7 +62,7 @@ export function tabNotice({ id, tab }: LeftDocument, texts: Messages): Notice {
         key: `stored ${id}`,
         title: texts.noticeWaiting,
         text: errorText(error, texts) ?? [...reasons, texts.noticeOpenToSend].join("\n"),
-        words: records.flatMap(wordsIn),
+        words: records.flatMap((record) => wordsIn(record, texts)),
         ...error?.retryable ? { retry: tab.check } : { discard: () => records.forEach(({ key }) => sessionStorage.removeItem(key!)) },
     };
 }

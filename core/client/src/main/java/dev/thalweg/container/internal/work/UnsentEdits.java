@@ -7,6 +7,7 @@ import dev.thalweg.container.internal.EditMarks;
 import dev.thalweg.container.internal.LateEdits;
 import dev.thalweg.container.internal.PendingOp;
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EncodedPlaces;
@@ -28,7 +29,7 @@ public final class UnsentEdits {
     /** The index of an edit in its withdrawn transaction. Others have lost their place, or could not be sent. */
     public static final String STEP = "step";
     public static final String SECRET = "secret";
-    /** Its author has saved later values for all its places. */
+    /** Its author has saved later values for all its places, or has answered for it in a form. */
     static final String SETTLED = "settled";
     /** It cannot be repeated any more. */
     static final String FINAL = "final";
@@ -86,6 +87,12 @@ public final class UnsentEdits {
         }
         Channel channel = container.stores.resolve(edit.path());
         SharedObject<?, ?> object = channel == null ? null : channel.object();
+        ChannelType<?> trees = container.types.find("https://graph.microsoft.com/types/tree");
+        if (trees != null && channel == null && !container.attached() && edit.operation() instanceof JsonObject json
+                && json.has("changeset")) {
+            // An empty container stands for a document that may be deleted.
+            object = container.create(trees);
+        }
         PlacingKernel kernel = ChannelDriver.placing(object);
         List<EditPlace> places = new ArrayList<>();
         try {

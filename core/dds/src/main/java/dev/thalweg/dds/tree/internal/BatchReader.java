@@ -49,8 +49,8 @@ final class BatchReader {
         int[] fields = {};
     }
 
-    /** Whether a node of an unknown type is an array if its only field has no name. */
-    boolean guessesArrays;
+    /** Whether a node of an unknown type is an array if its only field has no name, and an unknown identifier is empty. */
+    boolean guesses;
     private final Forest forest;
     private final Revisions revisions;
     private final Session author;
@@ -190,7 +190,7 @@ final class BatchReader {
         if (type.isEmpty()) {
             throw new ProtocolException("a node has an empty type");
         }
-        if (guessesArrays && schema == null && shape.keys.length == 1 && shape.keys[0].isEmpty()) {
+        if (guesses && schema == null && shape.keys.length == 1 && shape.keys[0].isEmpty()) {
             schema = new NodeSchema.ArrayNode(List.of());
         }
         Node node = value == null ? Node.inner(type, schema) : Node.leaf(type, value);
@@ -252,7 +252,14 @@ final class BatchReader {
             return constant.size() == 0 ? null : constant.get(0);
         }
         JsonValue id = next();
-        return id instanceof JsonString ? id : JsonValue.of(revisions.identifier(id, author));
+        try {
+            return id instanceof JsonString ? id : JsonValue.of(revisions.identifier(id, author));
+        } catch (ProtocolException e) {
+            if (guesses) {
+                return JsonValue.of("");
+            }
+            throw e;
+        }
     }
 
     private String identifier(JsonValue json) throws ProtocolException {

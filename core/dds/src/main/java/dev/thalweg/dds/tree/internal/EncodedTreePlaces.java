@@ -46,7 +46,7 @@ final class EncodedTreePlaces {
     private void build(JsonObject builds, Session author) throws ProtocolException {
         BatchReader batch = new BatchReader(builds.object("trees"), kernel.timeline.forest, kernel.timeline.revisions,
                 author, null);
-        batch.guessesArrays = true;
+        batch.guesses = true;
         for (JsonValue group : builds.array("builds").values()) {
             for (JsonValue range : items(items(group).get(0))) {
                 int id = number(range);
