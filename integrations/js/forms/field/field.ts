@@ -525,7 +525,9 @@ export abstract class Field extends FieldBase {
     /** Shows a rejection, and returns a value that was taken back to its control. */
     reject(problem: Problem | undefined, takenBack: boolean): void {
         this.refresh();
-        const sent = takenBack ? this.#pending?.latest : undefined;
+        const { latest, retriedAfter } = this.#pending ?? {};
+        // A choice that was held before the form has sent it again is held again.
+        const sent = takenBack && latest ? { ...latest, chosen: latest.chosen && !retriedAfter } : undefined;
         let returned = this.#rejection?.returned;
         if (takenBack) {
             returned = problem && sent?.text !== undefined && !this.typed ? { problem, text: sent.text } : undefined;
