@@ -173,7 +173,7 @@ class CustomersReloadIT {
             steps.add("Bob: " + others.get(other));
             editAsBob(others.get(other));
         }
-        Ending ending = Ending.values()[random.nextInt(3)];
+        Ending ending = List.of(Ending.values()).get(random.nextInt(3));
         steps.add(ending.name());
         if (reloads && ending == Ending.CONNECTION) {
             ada.reload();
