@@ -99,6 +99,7 @@ class BoardSampleIT {
             suggest();
             restoreAVersion();
             addCard(owner, "Later", "Team lunch");
+            addCard(owner, "To do", "Search");
             enter(owner.getByLabel("New column"), "Someday");
             assertThat(column(editor, "Someday")).isVisible();
             // The service worker must have the page before the network goes away.
@@ -527,12 +528,17 @@ class BoardSampleIT {
 
     private void editOffline() {
         assertThat(status(editor)).hasText("Offline");
-        // One user deletes the card whose description another one writes.
+        // Each user deletes a card that the other one edits.
         card(editor, "Team lunch").click();
         button(editor, "Delete card").click();
         card(owner, "Team lunch").click();
         owner.getByLabel("Description").pressSequentially("At noon");
         button(owner, "Close").click();
+        card(editor, "Search").click();
+        enter(editor.getByLabel("Card title"), "Full search");
+        button(editor, "Close").click();
+        card(owner, "Search").click();
+        button(owner, "Delete card").click();
         addCard(editor, "Later", "Plan the next one");
         card(editor, "Plan the next one").click();
         editor.getByLabel("Description").pressSequentially("Written offline");
@@ -578,6 +584,10 @@ class BoardSampleIT {
             page.locator("thalweg-people li").first().waitFor();
         }
         assertThat(status(editor)).hasText("Saved");
+        assertThat(notices(owner).first()).containsText("editor has changed “Full search”");
+        assertThat(button(owner, "Keep")).isVisible();
+        button(owner, "Remove anyway").click();
+        assertThat(card(editor, "Full search")).hasCount(0);
         assertThat(column(guest, "Done")).containsText("Test on tablets");
         assertThat(column(guest, "Doing").locator(".card")).hasCount(0);
         assertThat(card(owner, NOTES)).containsText("2 open threads");
