@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
@@ -99,8 +100,22 @@ class ApprovalSampleIT {
             bob.locator(".thalweg-entry").click();
             assertThat(bob.locator(".thalweg-thread[aria-current]")).containsText("the list price?");
             assertThat(bob.getByLabel("Price", EXACT).last()).hasAttribute("data-thalweg-threads", "1");
+            logOutWithUnsavedWork(bob, address);
             bob.navigate("about:blank");
         }
+    }
+
+    private static void logOutWithUnsavedWork(Page page, String address) {
+        page.navigate(address);
+        button(page, "New request").click();
+        assertThat(page.locator("#connection")).hasText("Saved");
+        page.locator("[name=title]").fill("Unfinished");
+        page.onDialog(Dialog::accept);
+        page.navigate(address + "leave");
+        assertThat(page.locator("#unsaved")).isVisible();
+        button(page, "Log out").click();
+        page.waitForURL("**/login?logout");
+        assertThat(page.evaluate("sessionStorage.length")).isEqualTo(0);
     }
 
     private Page logIn(String address, String user) {
