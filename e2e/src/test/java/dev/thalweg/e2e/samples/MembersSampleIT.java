@@ -12,6 +12,7 @@ import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -125,6 +126,22 @@ class MembersSampleIT {
             browser.expect("40[13].* at .*/(token|deltas|repos)");
             eve.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Log out")).click();
             assertThat(eve.getByLabel("E-mail address")).isVisible();
+            logOutWithUnsavedWork(ada);
         }
+    }
+
+    private static void logOutWithUnsavedWork(Page page) {
+        List<String> dialogs = new CopyOnWriteArrayList<>();
+        page.onDialog(dialog -> {
+            dialogs.add(dialog.type());
+            dialog.accept();
+        });
+        page.evaluate("void (WebSocket.prototype.send = () => {})");
+        button(half(page, "Thalweg"), "More ropes").click();
+        page.waitForFunction("sessionStorage.length > 0");
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Log out")).click();
+        assertThat(page.getByLabel("E-mail address")).isVisible();
+        assertThat(dialogs).startsWith("confirm");
+        assertThat(page.evaluate("sessionStorage.length")).isEqualTo(0);
     }
 }
