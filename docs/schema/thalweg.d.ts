@@ -138,6 +138,8 @@ export interface ConnectError {
   message: string;
   /** The minimum delay before a retry. */
   retryAfter?: number;
+  /** The name of the elements' text for the reason. */
+  key?: string;
   /** The same delay in milliseconds. */
   retryAfterMs?: number;
 }
@@ -177,6 +179,8 @@ export interface Nack {
   sequenceNumber: number;
   /** The rejected message, or null if it could not be decoded. */
   operation: DocumentMessage | null;
+  /** The name of the elements' text for the reason of a deferral. */
+  key?: string;
   /** The reason. */
   content: {
     /** An HTTP status. */
@@ -187,6 +191,8 @@ export interface Nack {
     message: string;
     /** The minimum delay before reconnecting. */
     retryAfter?: number;
+    /** The name of the elements' text for the reason of a deferral. */
+    key?: string;
   };
 }
 
@@ -328,6 +334,8 @@ export type LeveeServerMessage =
       sequenceNumber: number;
       /** The rejected message, or null if it could not be decoded. */
       operation: DocumentMessage | null;
+      /** The name of the elements' text for the reason of a deferral. */
+      key?: string;
       /** The reason. */
       content: {
         /** An HTTP status. */
@@ -338,6 +346,8 @@ export type LeveeServerMessage =
         message: string;
         /** The minimum delay before reconnecting. */
         retryAfter?: number;
+        /** The name of the elements' text for the reason of a deferral. */
+        key?: string;
       };
     }]
   | [string | null, string | null, string, "signal", {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *                          429 too many requests
  * @param message           the reason, for humans
  * @param retryAfterSeconds the minimum delay before a retry, 0 if not specified
- * @param key               that of the {@link Reason}, or null
+ * @param key               the name of the elements' text for the reason, or null
  */
 public record ConnectError(int code, String message, double retryAfterSeconds, @Nullable String key) {
     /** Creates an error without a key. */
