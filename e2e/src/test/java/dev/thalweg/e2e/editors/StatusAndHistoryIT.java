@@ -227,7 +227,7 @@ class StatusAndHistoryIT extends OrderForms {
 
     @ParameterizedTest
     @ValueSource(strings = {"'message': 'Reworded', 'key': 'reasonStorageFull', 'arguments': []",
-            "'message': 'The tenant has stored 9 bytes; its quota is 9'"})
+        "'message': 'The tenant has stored 9 bytes; its quota is 9'"})
     void explainsAFullQuotaByItsKeyOrByTheSentenceOf010(String members) {
         visit(WRITER, "");
         browser.expect(".*429.*");
