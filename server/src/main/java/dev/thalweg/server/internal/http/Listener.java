@@ -159,7 +159,10 @@ public final class Listener {
         keyCheck = loops.vertx().setPeriodic(OpenConnections.KEY_MILLIS,
                 timer -> socketContext.connections().checkKeys());
         return loops.vertx().deployVerticle(Instance::new, new DeploymentOptions().setInstances(loops.count()))
-                .onSuccess(id -> deployment = id).toCompletionStage();
+                .andThen(deployed -> {
+                    deployment = deployed.result();
+                    loops.accepted().begin();
+                }).toCompletionStage();
     }
 
     /* Uses a renewed certificate for new connections. */

@@ -47,6 +47,14 @@ public final class AcceptedChannels implements Transport {
         return local == null || remote == null ? null : channels.remove(Addresses.of(local, remote));
     }
 
+    /**
+     * Lets the servers take the connections that wait, and all later ones. Vert.x opens a port before it has a thread for it, and
+     * would close those that arrive in between.
+     */
+    public void begin() {
+        listening.forEach(server -> server.config().setAutoRead(true));
+    }
+
     /** Lets a server handle a connection as if it had accepted it. Returns false if none listens. */
     public boolean accept(ForwardedChannel channel) {
         Channel[] servers = listening.toArray(Channel[]::new);
@@ -109,6 +117,7 @@ public final class AcceptedChannels implements Transport {
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
             Channel server = context.channel();
+            server.config().setAutoRead(false);
             listening.add(server);
             server.closeFuture().addListener(closed -> listening.remove(server));
         }
