@@ -285,7 +285,10 @@ class ReleasedCustomersIT {
         assertThat(control(ada, "Phone")).hasAccessibleDescription(Pattern.compile("changed to “0113 496 0999”"));
         button(ada, "Save my value").first().click();
         button(ada, "Discard my value").click();
-        awaitSaved(ada);
+        ada.waitForCondition(() -> ada.request().get(address + "customers/1").text().contains("value=\"Goole\""));
+        // All that is left is the comment for another customer.
+        assertThat(ada.locator("#status")).hasText("Not saved yetUnsaved: customer-3Your changes are not saved yet"
+                + "In “customer-3”Open the document to send it.CompanyDo they still deliver?CopyDiscard");
         assertThat(ada.request().get(address + "customers/1").text()).contains("value=\"Goole\"",
                 "value=\"0113 496 0999\"", "value=\"2500.00\"", "Kept in the tab");
 
