@@ -51,6 +51,22 @@ final class GlobalNames {
                     || name.equals("let"));
             names.put(old, name);
         }
+        rename(program, names);
+    }
+
+    /**
+     * Gives them the names that TeaVM wrote instead.
+     *
+     * @param originals the earlier name for each name that the Closure Compiler has given
+     */
+    static void restore(Node program, Map<String, String> originals) {
+        Globals globals = new Globals(program);
+        Map<String, String> names = new HashMap<>(originals);
+        names.keySet().removeIf(name -> !globals.contains(name));
+        rename(program, names);
+    }
+
+    private static void rename(Node program, Map<String, String> names) {
         Trees.walk(program, node -> {
             if (node.isName()) {
                 node.setString(names.getOrDefault(node.getString(), node.getString()));

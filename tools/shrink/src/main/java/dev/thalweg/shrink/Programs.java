@@ -23,13 +23,14 @@ import org.teavm.tooling.builder.BuildException;
  * GROUPS TARGETS}. Sources for debuggers are read from the modules below the folder {@code PROJECT}. {@code GROUPS} and
  * {@code TARGETS} are comma-separated lists that select rows; {@code all} selects everything. Programs whose classes
  * have not changed are not compiled again. With the system property {@code thalweg.shrink.skip}, JavaScript stays as
- * TeaVM writes it.
+ * TeaVM writes it. With {@code thalweg.shrink.readable}, it is shrunk, but functions keep their names.
  */
 public final class Programs {
     /** The memory that TeaVM needs for the largest program, in bytes. */
     private static final long MEMORY = 1L << 30;
 
     private final boolean shrinks = !Boolean.getBoolean("thalweg.shrink.skip");
+    private final boolean readable = Boolean.getBoolean("thalweg.shrink.readable");
     private final Path output;
     private final Path work;
     private final Teavm teavm;
@@ -111,7 +112,8 @@ public final class Programs {
         // Each program is compiled in a folder of its own, so that pages never load partially written files.
         Path folder = work.resolve(program.file());
         Path mark = work.resolve(program.file() + ".inputs");
-        if (shrinks && inputs.made(program, file, mark)) {
+        boolean reusable = shrinks && !readable;
+        if (reusable && inputs.made(program, file, mark)) {
             return;
         }
         Files.deleteIfExists(mark);
@@ -120,7 +122,7 @@ public final class Programs {
         teavm.compile(program, fresh);
         if (program.target() == BrowserProgram.Target.JS) {
             if (shrinks) {
-                Shrink.shrink(fresh, program.published());
+                Shrink.shrink(fresh, program.published(), readable ? Shrink.Names.READABLE : Shrink.Names.SHORT);
             } else {
                 Files.writeString(fresh, ImportHook.call(Files.readString(fresh)));
             }
@@ -133,7 +135,7 @@ public final class Programs {
             copy("org/teavm/backend/wasm/deobfuscator.wasm", folder.resolve(program.runtime() + "-deobfuscator.wasm"));
         }
         publish(folder, file.resolveSibling(""));
-        if (shrinks) {
+        if (reusable) {
             inputs.note(program, mark);
         }
         System.out.printf("  %s: %d kB, %.1f s%n", program.file(), Files.size(file) / 1000,

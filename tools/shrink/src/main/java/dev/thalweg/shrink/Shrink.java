@@ -48,12 +48,19 @@ final class Shrink {
         void around(Class<?> pass, Node program, Runnable rewrite);
     }
 
+    /** The names that functions get. Profilers show them, because they read no source maps. */
+    enum Names {
+        SHORT, READABLE
+    }
+
     private final Compiler compiler = new Compiler(System.err);
     private final boolean published;
+    private final Names naming;
     private final Observer observer;
 
-    private Shrink(boolean published, Observer observer) {
+    private Shrink(boolean published, Names naming, Observer observer) {
         this.published = published;
+        this.naming = naming;
         this.observer = observer;
     }
 
@@ -63,13 +70,13 @@ final class Shrink {
      * @param file an ES module as written by TeaVM, not minified
      * @param published whether it is an error if an optimization cannot be applied, and only exceptions need names
      */
-    static void shrink(Path file, boolean published) throws IOException {
-        shrink(file, published, Observer.NONE);
+    static void shrink(Path file, boolean published, Names naming) throws IOException {
+        shrink(file, published, naming, Observer.NONE);
     }
 
-    static void shrink(Path file, boolean published, Observer observer) throws IOException {
+    static void shrink(Path file, boolean published, Names naming, Observer observer) throws IOException {
         Path map = file.resolveSibling(file.getFileName() + ".map");
-        Shrink shrink = new Shrink(published, observer);
+        Shrink shrink = new Shrink(published, naming, observer);
         String program = ImportHook.call(shrink.compile(file.toString(), Files.readString(file)));
         if (Files.exists(map)) {
             StringBuilder out = new StringBuilder();
@@ -87,7 +94,7 @@ final class Shrink {
      * @return the same program with fewer characters
      */
     static String shrink(String text) {
-        return new Shrink(true, Observer.NONE).compile("program.js", text);
+        return new Shrink(true, Names.SHORT, Observer.NONE).compile("program.js", text);
     }
 
     private String compile(String name, String text) {
@@ -120,8 +127,13 @@ final class Shrink {
         run(Statements.class, () -> Statements.rewrite(root));
         // The first child has the externs.
         run(Inlining.class, () -> Inlining.rewrite(Trees.last(root)));
-        run(Nesting.class, () -> Nesting.rewrite(Trees.last(root)));
-        run(GlobalNames.class, () -> GlobalNames.rewrite(Trees.last(root)));
+        if (naming == Names.READABLE) {
+            // Closure has shortened the names nevertheless, so that the other passes do the same in both builds.
+            GlobalNames.restore(Trees.last(root), result.variableMap.getNewNameToOriginalNameMap());
+        } else {
+            run(Nesting.class, () -> Nesting.rewrite(Trees.last(root)));
+            run(GlobalNames.class, () -> GlobalNames.rewrite(Trees.last(root)));
+        }
         run(Catches.class, () -> Catches.rewrite(Trees.last(root)));
         return exported(compiler.toSource(), outside);
     }

@@ -106,9 +106,10 @@ class JavaLangTest {
     void otherUsesOfTheArrayFailOnlyPublishedPrograms(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("program.js"),
                 PROGRAM + BUILDS.formatted("text.$buffer.data[3] = 47;"));
-        assertThatThrownBy(() -> Shrink.shrink(file, true)).hasMessageContaining("slower string builders")
+        assertThatThrownBy(() -> Shrink.shrink(file, true, Shrink.Names.SHORT))
+                .hasMessageContaining("slower string builders")
                 .hasMessageContaining("[main]");
-        Shrink.shrink(file, false);
+        Shrink.shrink(file, false, Shrink.Names.SHORT);
         assertThat(file).content().contains("Uint16Array");
     }
 

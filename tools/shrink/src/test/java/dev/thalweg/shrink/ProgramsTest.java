@@ -41,7 +41,7 @@ class ProgramsTest {
         // StringArrays needs more constants than Tides has.
         Files.writeString(file, Files.readString(file).replaceFirst("(?s)(\\$rt_stringPool\\(\\[.*?)]\\);",
                 "$1" + ", \"{high, low;} tide\"".repeat(100) + "]);"));
-        Shrink.shrink(file, true, (pass, tree, rewrite) -> {
+        Shrink.shrink(file, true, Shrink.Names.SHORT, (pass, tree, rewrite) -> {
             String before = new CodePrinter.Builder(tree).build();
             rewrite.run();
             shrunk = tree;
@@ -152,6 +152,18 @@ class ProgramsTest {
         assertThat(run("small.mjs", "try { tides.check('surge'); } catch (error) { console.log(error.stack); }"))
                 .contains("src/dev/thalweg/shrink/Tides.java:" + thrown + ":");
         assertThat(folder.resolve("small.mjs.map")).content().doesNotContain(folder.getFileName().toString());
+    }
+
+    @Test
+    void aReadableProgramNamesItsFunctionsAndLambdas() throws Exception {
+        Path file = Files.copy(folder.resolve("plain.mjs"), folder.resolve("readable.mjs"));
+        Shrink.shrink(file, true, Shrink.Names.READABLE);
+
+        assertThat(file).content().contains("$$lambda(dts_Currents$lambdas$lambda");
+        assertThat(run("readable.mjs", "console.log(tides.lambdas(7, 'ebb'));").lines())
+                .containsExactly(Tides.lambdas(7, "ebb"));
+        assertThat(run("readable.mjs", "try { tides.check('surge'); } catch (error) { console.log(error.stack); }"))
+                .contains("at dts_Tides_read ");
     }
 
     private static String run(String module, String statements) throws Exception {
