@@ -85,8 +85,13 @@ final class IntList {
         while (items[at] != value) {
             at++;
         }
-        size--;
-        System.arraycopy(items, at + 1, items, at, size - at);
+        remove(at, at + 1);
+    }
+
+    /** Removes the values from index {@code from} to before {@code to}. */
+    void remove(int from, int to) {
+        System.arraycopy(items, to, items, from, size - to);
+        size -= to - from;
     }
 
     /** Removes all but the first {@code length} values. */

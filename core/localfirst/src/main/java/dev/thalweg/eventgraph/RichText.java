@@ -508,8 +508,10 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
                 }
                 case TextChange.Edit.Insert insert -> {
                     int end = position + insert.text().length();
-                    for (RichChange.Edit part : contents(position, end)) {
-                        edits.add(part);
+                    if (isPlain()) {
+                        edits.add(new RichChange.Edit.Insert(insert.text(), JsonObject.EMPTY));
+                    } else {
+                        edits.addAll(contents(position, end));
                     }
                     position = end;
                 }

@@ -74,69 +74,19 @@ public record TextChange(List<Edit> edits) {
         }
     }
 
-    /* Combines consecutive changes with a span tree, which cancels insertions that are deleted again. */
-    static TextChange of(Splices splices, char[] text) {
-        if (splices.size() == 0) {
-            return NONE;
-        }
-        if (splices.size() == 1) {
-            return single(splices.position(0), splices.length(0), splices.content(0), text);
-        }
-        // The id of a unit is its index in the text.
-        int firstUnit = Integer.MAX_VALUE;
-        for (int i = 0; i < splices.size(); i++) {
-            firstUnit = splices.content(i) < 0 ? firstUnit : Math.min(firstUnit, splices.content(i));
-        }
-        SpanTree spans = new SpanTree(32, 16);
-        spans.reset(firstUnit);
-        for (int i = 0; i < splices.size(); i++) {
-            int position = splices.position(i);
-            int count = splices.length(i);
-            if (splices.content(i) < 0) {
-                delete(spans, position, count);
-            } else {
-                if (position == 0) {
-                    spans.toStart();
-                } else {
-                    spans.toPosition(position - 1);
-                    spans.offset++;
-                }
-                spans.insert(splices.content(i), count, -1, -1);
-            }
-        }
-        return edits(spans, text);
+    /** Returns the change that has the effect of splices, which were the last ones of a document. */
+    static TextChange of(Splices splices, TextDocument document) {
+        char[] text = document.chars().chars();
+        return switch (splices.size()) {
+            case 0 -> NONE;
+            case 1 -> single(splices.position(0), splices.length(0), splices.content(0), text);
+            default -> Composition.of(splices, text, document.length() - splices.growth());
+        };
     }
 
     private static TextChange single(int position, int count, int content, char[] text) {
         Edit edit = content < 0 ? new Edit.Delete(count) : new Edit.Insert(new String(text, content, count));
         return new TextChange(position == 0 ? List.of(edit) : List.of(new Edit.Retain(position), edit));
-    }
-
-    private static void delete(SpanTree spans, int position, int count) {
-        int left = count;
-        while (left > 0) {
-            spans.toPosition(position);
-            int take = Math.min(left, spans.length() - spans.offset);
-            spans.isolate(take);
-            spans.setState(2 * SpanTree.INSERTED | SpanTree.EVER_DELETED);
-            left -= take;
-        }
-    }
-
-    private static TextChange edits(SpanTree spans, char[] text) {
-        Builder edits = new Builder();
-        spans.toStart();
-        do {
-            boolean before = spans.id() >= SpanTree.PLACEHOLDER;
-            if (spans.isInEffect() && before) {
-                edits.retain(spans.length());
-            } else if (spans.isInEffect()) {
-                edits.insert(text, spans.id(), spans.length());
-            } else if (before) {
-                edits.delete(spans.length());
-            }
-        } while (spans.next());
-        return edits.build();
     }
 
     /** Combines edits. At the same position, insertions precede deletions; a final retain is omitted. */
@@ -159,8 +109,10 @@ public record TextChange(List<Edit> edits) {
         }
 
         void delete(int length) {
-            beforeEdit();
-            deleted += length;
+            if (length > 0) {
+                beforeEdit();
+                deleted += length;
+            }
         }
 
         private void beforeEdit() {

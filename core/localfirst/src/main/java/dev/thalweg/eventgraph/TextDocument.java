@@ -203,7 +203,7 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
     public MergeResult merge(Batch batch) throws ProtocolException {
         Splices done = new Splices(false);
         List<ProtocolException> refused = store.merge(batch, (version, firstNew) -> apply(version, firstNew, done));
-        return new MergeResult(TextChange.of(done, chars.chars()), refused);
+        return new MergeResult(TextChange.of(done, this), refused);
     }
 
     private void apply(int[] version, int firstNew, Splices done) throws ProtocolException {

@@ -77,7 +77,7 @@ public final class TextUndoManager extends UndoManager<TextChange> {
             }
             marks.copyMarks(originals, fresh);
         }
-        return TextChange.of(done, document.chars().chars());
+        return TextChange.of(done, document);
     }
 
     /* Finds the units and the marks of a step, in the order of its events. Units that it has inserted itself are not `deleted`. */
