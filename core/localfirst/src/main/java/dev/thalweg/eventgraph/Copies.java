@@ -1,12 +1,14 @@
 package dev.thalweg.eventgraph;
 
+import java.util.Arrays;
+
 /** Maps deleted units to the copies that undo and redo inserted in their place. */
 final class Copies {
     /*
-     * By unit, up to the last copy: the distance from a copy back to the first unit in its chain of copies, which is
+     * By unit, at least up to the last copy: the distance from a copy back to the first unit in its chain of copies, which is
      * negative, or from that original to its latest copy. It is 0 for all other units.
      */
-    private final IntList links = new IntList(0);
+    private int[] links = {};
     /* For each call of `add`: the first copy, the unit after the last one, and the unit that the first was made of. */
     private final IntList starts = new IntList(0);
     private final IntList ends = new IntList(0);
@@ -20,23 +22,21 @@ final class Copies {
         starts.add(copy);
         ends.add(copy + count);
         sources.add(unit);
-        while (links.size() < copy + count) {
-            links.add(0);
+        if (links.length < copy + count) {
+            links = Arrays.copyOf(links, Math.max(copy + count, 2 * links.length));
         }
         for (int i = 0; i < count; i++) {
             int original = original(unit + i);
-            links.set(copy + i, original - copy - i);
-            links.set(original, copy + i - original);
+            links[copy + i] = original - copy - i;
+            links[original] = copy + i - original;
         }
     }
 
-    /** Returns how many units of a list are consecutive from an index on, as are their latest copies, up to a limit. */
-    int alike(IntList units, int at, int limit) {
-        int unit = units.get(at);
+    /** Returns how many units from one on have latest copies that are consecutive too, up to a limit. */
+    int alike(int unit, int limit) {
         int copy = latest(unit);
         int count = 1;
-        while (count < limit && at + count < units.size() && units.get(at + count) == unit + count
-                && latest(unit + count) == copy + count) {
+        while (count < limit && latest(unit + count) == copy + count) {
             count++;
         }
         return count;
@@ -53,7 +53,7 @@ final class Copies {
     }
 
     private int link(int unit) {
-        return unit >= 0 && unit < links.size() ? links.get(unit) : 0;
+        return unit >= 0 && unit < links.length ? links[unit] : 0;
     }
 
     /**

@@ -59,22 +59,6 @@ final class IntList {
         size += other.size;
     }
 
-    /** Adds consecutive values. */
-    void addRange(int first, int count) {
-        for (int i = 0; i < count; i++) {
-            add(first + i);
-        }
-    }
-
-    /** Returns how many values are consecutive from an index on, up to a limit. */
-    int consecutive(int at, int limit) {
-        int count = 1;
-        while (count < limit && at + count < size && items[at + count] == items[at] + count) {
-            count++;
-        }
-        return count;
-    }
-
     int pop() {
         return items[--size];
     }

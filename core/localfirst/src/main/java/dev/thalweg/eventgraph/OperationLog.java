@@ -57,6 +57,12 @@ final class OperationLog {
         return content[run];
     }
 
+    /** Returns the index in {@link #inserted} of the unit that an event inserted. */
+    int contentOf(int event) {
+        int run = find(event);
+        return content[run] + event - lv[run];
+    }
+
     /** Returns all units that were ever inserted. */
     Units inserted() {
         return inserted;

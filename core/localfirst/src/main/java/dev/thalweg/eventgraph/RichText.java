@@ -308,29 +308,52 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
      * Gives copies of units the properties of the originals, both now and when a mark of this replica is reverted
      * later. The same holds for the position after each unit, so that marks expand as before.
      *
-     * @param units the originals, in the order of the text
+     * @param originals in the order of the text
+     * @param firstCopy the copy of the first unit, which the others follow
      */
-    void copyMarks(IntList units, IntList copies) {
+    void copyMarks(List<UnitHistory.Piece> originals, int firstCopy) {
         if (isPlain()) {
             return;
         }
         catchUp();
+        IntList units = new IntList();
+        for (UnitHistory.Piece piece : originals) {
+            for (int i = 0; i < piece.count(); i++) {
+                units.add(piece.unit() + i);
+            }
+        }
         // Step 2 * i is unit i, and the next step is the position after it.
         int step = 0;
-        while (step < 2 * copies.size()) {
+        while (step < 2 * units.size()) {
+            int copy = firstCopy + step / 2;
             int wanted = index.find(units.get(step / 2), affinity(step));
-            int natural = index.find(copies.get(step / 2), affinity(step));
-            int end = step + 1;
-            while (end < 2 * copies.size() && !index.isAfter(wanted, units.get(end / 2), affinity(end))
-                    && (end % 2 == 1 || history.units().after(copies.get(end / 2 - 1)) == copies.get(end / 2))) {
-                end++;
+            int natural = index.find(copy, affinity(step));
+            int end = 2 * (step / 2 + neighbours(copy, wanted, units, step / 2));
+            // The section of the originals may end among these neighbours.
+            for (int low = step + 1; low < end;) {
+                int middle = (low + end) >>> 1;
+                if (index.isAfter(wanted, units.get(middle / 2), affinity(middle))) {
+                    end = middle;
+                } else {
+                    low = middle + 1;
+                }
             }
-            int last = copies.get((end - 1) / 2);
-            copyMarks(index.boundary(wanted), index.boundary(natural),
-                    new MarkIndex.Range(cursor(copies.get(step / 2), affinity(step)),
-                            cursor(end % 2 == 1 ? last : history.units().after(last), affinity(end))));
+            int last = firstCopy + (end - 1) / 2;
+            copyMarks(index.boundary(wanted), index.boundary(natural), new MarkIndex.Range(cursor(copy, affinity(step)),
+                    cursor(end % 2 == 1 ? last : history.units().after(last), affinity(end))));
             step = end;
         }
+    }
+
+    /* Counts the copies from one on that are neighbours. May stop once their originals have left a section. */
+    private int neighbours(int copy, int section, IntList originals, int at) {
+        UnitHistory units = history.units();
+        int count = units.alike(copy);
+        while (at + count < originals.size() && units.after(copy + count - 1) == copy + count
+                && !index.isAfter(section, originals.get(at + count), Affinity.AFTER)) {
+            count += units.alike(copy + count);
+        }
+        return Math.min(count, originals.size() - at);
     }
 
     /* The side of its unit at which a step of copyMarks begins. */

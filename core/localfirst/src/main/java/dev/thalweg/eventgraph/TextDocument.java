@@ -133,15 +133,22 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
             return;
         }
         Surrogates.requirePaired(inserted);
-        insertUnchecked(position, inserted);
-    }
-
-    /** Inserts text at a valid position. */
-    void insertUnchecked(int position, String inserted) {
         int event = store.append(inserted.length());
         surrogates |= chars.append(inserted);
-        store.log().insert(event, position, inserted.length());
-        rope.insert(position, chars.chars(), chars.length() - inserted.length(), inserted.length());
+        insertLast(event, position, inserted.length());
+    }
+
+    /** Inserts copies of units of this document at a valid position. */
+    void insertUnchecked(int position, Chars copies, int from, int count) {
+        int event = store.append(count);
+        chars.append(copies, from, count);
+        insertLast(event, position, count);
+    }
+
+    /* Inserts the units that were added to `chars` last. */
+    private void insertLast(int event, int position, int count) {
+        store.log().insert(event, position, count);
+        rope.insert(position, chars.chars(), chars.length() - count, count);
     }
 
     /**

@@ -53,9 +53,7 @@ public final class TextHistory {
     }
 
     private char charOf(int unit) {
-        OperationLog log = document.log();
-        int run = log.find(unit);
-        return document.chars().chars()[log.content(run) + unit - log.lv(run)];
+        return document.chars().chars()[document.log().contentOf(unit)];
     }
 
     /**
@@ -70,62 +68,24 @@ public final class TextHistory {
     }
 
     TextChange change(int[] from, int[] to) {
-        TextEdits edits = new TextEdits((unit, count) -> {});
-        units.change(from, to, edits);
-        return edits.text.build();
-    }
+        TextChange.Builder text = new TextChange.Builder();
+        units.change(from, to, new UnitHistory.Edits() {
+            @Override
+            public void retain(int count) {
+                text.retain(count);
+            }
 
-    /** Receives the units that a change inserts. */
-    interface InsertedUnits {
-        void accept(int unit, int count);
-    }
+            @Override
+            public void insert(int unit, int count) {
+                text.insert(document.chars().chars(), document.log().contentOf(unit), count);
+            }
 
-    /**
-     * Returns the change that restores some units of the current text and deletes others. Both lists must be without
-     * duplicates.
-     */
-    TextChange change(IntList back, IntList away, UnitHistory.Place place, InsertedUnits inserted) {
-        TextEdits edits = new TextEdits(inserted);
-        units.change(back, away, place, edits);
-        return edits.text.build();
-    }
-
-    private final class TextEdits implements UnitHistory.Edits {
-        private final TextChange.Builder text = new TextChange.Builder();
-        private final InsertedUnits inserted;
-
-        TextEdits(InsertedUnits inserted) {
-            this.inserted = inserted;
-        }
-
-        @Override
-        public void retain(int count) {
-            text.retain(count);
-        }
-
-        @Override
-        public void insert(int unit, int count) {
-            addText(unit, count, text);
-            inserted.accept(unit, count);
-        }
-
-        @Override
-        public void delete(int count) {
-            text.delete(count);
-        }
-    }
-
-    private void addText(int unit, int count, TextChange.Builder edits) {
-        OperationLog log = document.log();
-        int run = log.find(unit);
-        int done = 0;
-        while (done < count) {
-            int offset = unit + done - log.lv(run);
-            int take = Math.min(count - done, log.length(run) - offset);
-            edits.insert(document.chars().chars(), log.content(run) + offset, take);
-            done += take;
-            run++;
-        }
+            @Override
+            public void delete(int count) {
+                text.delete(count);
+            }
+        });
+        return text.build();
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.UnitHistory.Piece;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,30 +61,28 @@ public final class TextUndoManager extends UndoManager<TextChange> {
 
     @Override
     TextChange revert(Step step) {
-        IntList inserted = new IntList();
-        IntList deleted = new IntList();
+        Ranges inserted = new Ranges();
+        Ranges deleted = new Ranges();
         IntList marked = new IntList();
         collect(step, inserted, deleted, marked);
-        IntList away = visibleCopies(inserted);
-        IntList back = restorable(deleted);
+        Ranges away = visibleCopies(inserted);
+        Ranges back = restorable(deleted);
         // Deletions first: they do not affect the positions of restored text.
         Splices done = new Splices(false);
         delete(away, done);
-        IntList originals = new IntList();
-        IntList fresh = new IntList();
-        restore(back, event(step.from()), originals, fresh, done);
+        int firstCopy = document.graph().size();
+        List<Piece> originals = restore(back, event(step.from()), done);
         if (marks != null) {
             for (int i = marked.size() - 1; i >= 0; i--) {
                 marks.revert(marked.get(i));
             }
-            marks.copyMarks(originals, fresh);
+            marks.copyMarks(originals, firstCopy);
         }
         return TextChange.of(done, document);
     }
 
-    /* Finds the units and the marks of a step, in the order of its events. Units that it has inserted itself are not `deleted`. */
-    private void collect(Step step, IntList inserted, IntList deleted, IntList marked) {
-        UnitHistory units = history.units();
+    /* Finds the units and the marks of a step, in the order of its events. */
+    private void collect(Step step, Ranges inserted, Ranges deleted, IntList marked) {
         OperationLog log = document.log();
         EventGraph graph = document.graph();
         int first = event(step.from());
@@ -92,102 +92,131 @@ public final class TextUndoManager extends UndoManager<TextChange> {
             int end = Math.min(event + step.to() - number,
                     Math.min(log.lv(run) + log.length(run), graph.end(graph.runAt(event))));
             number += end - event;
-            for (byte kind = log.kind(run); event < end; event++) {
-                if (kind == OperationLog.INSERT) {
-                    inserted.add(event);
-                } else if (kind == OperationLog.MARK) {
-                    marked.add(event);
-                } else if (units.deletedBy(event) < first || !inserted.has(units.deletedBy(event))) {
-                    deleted.add(units.deletedBy(event));
+            switch (log.kind(run)) {
+                case OperationLog.INSERT -> inserted.add(event, end - event);
+                case OperationLog.MARK -> {
+                    while (event < end) {
+                        marked.add(event++);
+                    }
                 }
+                default -> collectDeleted(event, end, first, deleted);
             }
         }
     }
 
-    /* Returns the latest copies of those units that the text has. */
-    private IntList visibleCopies(IntList all) {
+    /* Adds the units that events have deleted, except those that their step, which begins at `first`, has inserted. */
+    private void collectDeleted(int from, int to, int first, Ranges deleted) {
         UnitHistory units = history.units();
-        IntList visible = new IntList();
-        for (int i = 0; i < all.size();) {
-            int copy = copies.latest(all.get(i));
-            int count = copies.alike(all, i, units.alike(copy));
-            if (units.isVisible(copy)) {
-                visible.addRange(copy, count);
+        EventGraph graph = document.graph();
+        for (int event = from; event < to;) {
+            int unit = units.deletedBy(event);
+            int end = unit < first ? first : graph.end(graph.runAt(unit));
+            int count = units.consecutiveDeletions(event, Math.min(to - event, end - unit));
+            if (unit < first || graph.agentOfRun(graph.runAt(unit)) != graph.agentOfRun(graph.runAt(first))) {
+                deleted.add(unit, count);
             }
-            i += count;
+            event += count;
+        }
+    }
+
+    /* Returns the latest copies of those units that the text has. */
+    private Ranges visibleCopies(Ranges all) {
+        UnitHistory units = history.units();
+        Ranges visible = new Ranges();
+        for (int i = 0; i < all.size(); i++) {
+            for (int unit = all.start(i); unit < all.end(i);) {
+                int copy = copies.latest(unit);
+                int count = copies.alike(unit, Math.min(all.end(i) - unit, units.alike(copy)));
+                if (units.isVisible(copy)) {
+                    visible.add(copy, count);
+                }
+                unit += count;
+            }
         }
         return visible;
     }
 
     /* Returns the units that are not back yet, and that no other agent has deleted, too. */
-    private IntList restorable(IntList deleted) {
+    private Ranges restorable(Ranges deleted) {
         UnitHistory units = history.units();
-        IntList back = new IntList();
-        for (int i = 0; i < deleted.size();) {
-            int unit = deleted.get(i);
-            int copy = copies.latest(unit);
-            boolean wanted = units.deletions(unit) == 1 && !units.isVisible(copy);
-            int count = copies.alike(deleted, i, Math.min(units.alike(unit), units.alike(copy)));
-            if (wanted) {
-                back.addRange(unit, count);
+        Ranges back = new Ranges();
+        for (int i = 0; i < deleted.size(); i++) {
+            for (int unit = deleted.start(i); unit < deleted.end(i);) {
+                int copy = copies.latest(unit);
+                boolean wanted = units.deletions(unit) == 1 && !units.isVisible(copy);
+                int count = copies.alike(unit,
+                        Math.min(deleted.end(i) - unit, Math.min(units.alike(unit), units.alike(copy))));
+                if (wanted) {
+                    back.add(unit, count);
+                }
+                unit += count;
             }
-            i += count;
         }
         return back;
+    }
+
+    private void delete(Ranges away, Splices done) {
+        UnitHistory units = history.units();
+        Ranges places = new Ranges();
+        for (Piece piece : units.pieces(new Ranges(), away)) {
+            places.add(units.positionOf(piece.unit()), piece.count());
+        }
+        for (int i = 0; i < places.size(); i++) {
+            int position = places.start(i) + done.growth();
+            int count = places.end(i) - places.start(i);
+            document.deleteUnchecked(position, count);
+            done.delete(position, count);
+        }
+    }
+
+    /* Inserts copies of units with consecutive events. Returns the originals in the same order. */
+    private List<Piece> restore(Ranges back, int step, Splices done) {
+        if (back.size() == 0) {
+            return List.of();
+        }
+        UnitHistory units = history.units();
+        List<Piece> originals = units.pieces(back, new Ranges());
+        Chars text = new Chars(back.total());
+        Ranges places = new Ranges();
+        int position = 0;
+        for (Piece piece : originals) {
+            position = Math.max(position, copies.place(units, piece.unit(), units.positionOf(piece.unit()), step, 1));
+            places.add(position + text.length(), piece.count());
+            text.append(document.chars(), document.log().contentOf(piece.unit()), piece.count());
+        }
+        if (splitsPair(text, places)) {
+            return List.of();
+        }
+        int from = 0;
+        int next = 0;
+        for (int i = 0; i < places.size(); i++) {
+            int copy = document.graph().size();
+            int count = places.end(i) - places.start(i);
+            document.insertUnchecked(places.start(i), text, from, count);
+            done.insert(places.start(i), document.chars().length() - count, count);
+            from += count;
+            for (int end = copy + count; copy < end; next++) {
+                Piece piece = originals.get(next);
+                copies.add(piece.unit(), copy, piece.count());
+                copy += piece.count();
+            }
+        }
+        return originals;
     }
 
     /*
      * A faulty author may have deleted one half of a surrogate pair. Text with an unpaired surrogate must not be
      * inserted, so nothing is restored then.
      */
-    private static boolean splitsPair(TextChange change) {
-        for (TextChange.Edit edit : change.edits()) {
-            if (edit instanceof TextChange.Edit.Insert insert && !Surrogates.arePaired(insert.text())) {
+    private static boolean splitsPair(Chars text, Ranges places) {
+        int from = 0;
+        for (int i = 0; i < places.size(); i++) {
+            int end = from + places.end(i) - places.start(i);
+            if (!text.flaw(from, end).isEmpty()) {
                 return true;
             }
+            from = end;
         }
         return false;
-    }
-
-    private void delete(IntList away, Splices done) {
-        int position = 0;
-        for (TextChange.Edit edit : history.change(new IntList(), away, (unit, at) -> at, (unit, count) -> {})
-                .edits()) {
-            if (edit instanceof TextChange.Edit.Retain retain) {
-                position += retain.length();
-            } else if (edit instanceof TextChange.Edit.Delete delete) {
-                document.deleteUnchecked(position, delete.length());
-                done.delete(position, delete.length());
-            }
-        }
-    }
-
-    /* Collects the restored units and their copies, in the same order. */
-    private void restore(IntList back, int step, IntList originals, IntList fresh, Splices done) {
-        UnitHistory units = history.units();
-        TextChange change = history.change(back, new IntList(), (unit, at) -> copies.place(units, unit, at, step, 1),
-                originals::addRange);
-        if (splitsPair(change)) {
-            originals.clear();
-            return;
-        }
-        int position = 0;
-        for (TextChange.Edit edit : change.edits()) {
-            if (edit instanceof TextChange.Edit.Retain retain) {
-                position += retain.length();
-            } else if (edit instanceof TextChange.Edit.Insert insert) {
-                int event = document.graph().size();
-                int count = insert.text().length();
-                document.insertUnchecked(position, insert.text());
-                done.insert(position, document.chars().length() - count, count);
-                position += count;
-                for (int end = event + count; event < end;) {
-                    int alike = originals.consecutive(fresh.size(), end - event);
-                    copies.add(originals.get(fresh.size()), event, alike);
-                    fresh.addRange(event, alike);
-                    event += alike;
-                }
-            }
-        }
     }
 }

@@ -35,13 +35,8 @@ final class UnitHistory {
     private int[] prepared = {};
     private final Versions versions;
 
-    /** Units with consecutive ids that are also neighbors in the text. */
-    private record Piece(int unit, int count, boolean inserts) {}
-
-    /** Adjusts the position at which a unit is restored. */
-    interface Place {
-        int of(int unit, int position);
-    }
+    /** Units with consecutive ids that are also neighbors in the text, and whether a change inserts or deletes them. */
+    record Piece(int unit, int count, boolean inserts) {}
 
     /** Receives the difference between two versions, from left to right. */
     interface Edits {
@@ -108,6 +103,16 @@ final class UnitHistory {
         return spans.target(event);
     }
 
+    /** Returns how many deletions from one on have deleted units with consecutive ids, up to a limit. */
+    int consecutiveDeletions(int event, int limit) {
+        int unit = spans.target(event);
+        int count = 1;
+        while (count < limit && spans.target(event + count) == unit + count) {
+            count++;
+        }
+        return count;
+    }
+
     /** Returns how many units from one on are neighbours with the same state. There may be more. */
     int alike(int unit) {
         spans.toId(unit);
@@ -137,7 +142,18 @@ final class UnitHistory {
         IntList before = visible(units);
         prepare(to);
         IntList after = visible(units);
-        write(pieces(before, after), SpanTree.PREPARED, true, (unit, position) -> position, edits);
+        int at = 0;
+        for (Piece piece : pieces(without(after, before), without(before, after))) {
+            spans.toId(piece.unit());
+            int position = spans.widthBefore(SpanTree.PREPARED);
+            edits.retain(position - at);
+            at = piece.inserts() ? position + piece.count() : position;
+            if (piece.inserts()) {
+                edits.insert(piece.unit(), piece.count());
+            } else {
+                edits.delete(piece.count());
+            }
+        }
     }
 
     /** Adds the units that events inserted or deleted. */
@@ -168,68 +184,36 @@ final class UnitHistory {
         return visible;
     }
 
-    private List<Piece> pieces(IntList before, IntList after) {
-        List<Piece> pieces = new ArrayList<>();
-        addPieces(without(before, after), false, pieces);
-        addPieces(without(after, before), true, pieces);
-        return pieces;
-    }
-
-    private static IntList without(IntList all, IntList others) {
-        IntList rest = new IntList();
+    private static Ranges without(IntList all, IntList others) {
+        Ranges rest = new Ranges();
         int at = 0;
         for (int i = 0; i < all.size(); i++) {
             while (at < others.size() && others.get(at) < all.get(i)) {
                 at++;
             }
             if (at == others.size() || others.get(at) != all.get(i)) {
-                rest.add(all.get(i));
+                rest.add(all.get(i), 1);
             }
         }
         return rest;
     }
 
-    /* Groups consecutive units into pieces, each inside one span. */
-    private void addPieces(IntList units, boolean insert, List<Piece> pieces) {
-        int i = 0;
-        while (i < units.size()) {
-            int unit = units.get(i);
-            int count = units.consecutive(i, alike(unit));
-            pieces.add(new Piece(unit, count, insert));
-            i += count;
-        }
-    }
-
-    /**
-     * Computes the change of the current text that restores some units and deletes others. Both lists must be
-     * without duplicates.
-     */
-    void change(IntList back, IntList away, Place place, Edits edits) {
-        catchUp();
+    /** Returns the units that a change inserts and deletes, in the order of the text. No unit may occur twice. */
+    List<Piece> pieces(Ranges inserted, Ranges deleted) {
         List<Piece> pieces = new ArrayList<>();
-        addPieces(back, true, pieces);
-        addPieces(away, false, pieces);
-        write(pieces, SpanTree.EFFECT, false, place, edits);
+        addPieces(deleted, false, pieces);
+        addPieces(inserted, true, pieces);
+        pieces.sort((a, b) -> a == b ? 0 : spans.isBefore(a.unit(), b.unit()) ? -1 : 1);
+        return pieces;
     }
 
-    /**
-     * Sorts the pieces and reports them as edits.
-     *
-     * @param changed whether {@code measure} refers to the text after the change
-     */
-    private void write(List<Piece> pieces, int measure, boolean changed, Place place, Edits edits) {
-        pieces.sort((a, b) -> a == b ? 0 : spans.isBefore(a.unit(), b.unit()) ? -1 : 1);
-        int at = 0;
-        for (Piece piece : pieces) {
-            spans.toId(piece.unit());
-            int own = spans.widthBefore(measure);
-            int position = piece.inserts() ? Math.max(at, place.of(piece.unit(), own)) : own;
-            edits.retain(position - at);
-            at = piece.inserts() == changed ? position + piece.count() : position;
-            if (piece.inserts()) {
-                edits.insert(piece.unit(), piece.count());
-            } else {
-                edits.delete(piece.count());
+    /* Divides ranges of units into pieces, each inside one span. */
+    private void addPieces(Ranges units, boolean insert, List<Piece> pieces) {
+        for (int i = 0; i < units.size(); i++) {
+            for (int unit = units.start(i); unit < units.end(i);) {
+                int count = Math.min(units.end(i) - unit, alike(unit));
+                pieces.add(new Piece(unit, count, insert));
+                unit += count;
             }
         }
     }
@@ -244,7 +228,9 @@ final class UnitHistory {
     /** Returns the number of concurrent deletions of a unit. */
     int deletions(int unit) {
         catchUp();
-        prepare(graph.frontier());
+        if (!Arrays.equals(prepared, graph.sharedFrontier())) {
+            prepare(graph.frontier());
+        }
         spans.toId(unit);
         return (spans.state() >> 1) - 1;
     }

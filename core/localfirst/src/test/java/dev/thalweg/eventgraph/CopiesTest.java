@@ -25,10 +25,8 @@ class CopiesTest {
                     originals.put(units, originals.getOrDefault(unit, unit));
                     latest.put(originals.get(units), units++);
                 }
-                IntList all = new IntList();
-                all.addRange(0, units);
                 for (int unit = 0; unit < units; unit++) {
-                    int last = copies.alike(all, unit, units) - 1;
+                    int last = copies.alike(unit, units - unit) - 1;
                     int original = originals.getOrDefault(unit, unit);
                     assertThat(copies.latest(unit)).as("seed %d", seed)
                             .isEqualTo(latest.getOrDefault(original, original))
@@ -44,9 +42,7 @@ class CopiesTest {
         for (int round = 0; round < 3; round++) {
             copies.add(round * 1_000_000, (round + 1) * 1_000_000, 100_000);
         }
-        IntList originals = new IntList();
-        originals.addRange(0, 200_000);
-        assertThat(copies.alike(originals, 0, Integer.MAX_VALUE)).isEqualTo(100_000);
+        assertThat(copies.alike(0, 200_000)).isEqualTo(100_000);
         assertThat(copies.latest(99_999)).isEqualTo(3_099_999);
     }
 }
