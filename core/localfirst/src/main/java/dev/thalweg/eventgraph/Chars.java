@@ -83,8 +83,13 @@ final class Chars extends Units {
     }
 
     @Override
-    boolean same(int at, Units other, int otherAt) {
-        return chars[at] == ((Chars) other).chars[otherAt];
+    boolean same(int at, Units other, int otherAt, int count) {
+        char[] there = ((Chars) other).chars;
+        int i = 0;
+        while (i < count && chars[at + i] == there[otherAt + i]) {
+            i++;
+        }
+        return i == count;
     }
 
     @Override

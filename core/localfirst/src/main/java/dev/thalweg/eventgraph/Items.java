@@ -89,10 +89,12 @@ final class Items<T> extends Units {
     }
 
     @Override
-    boolean same(int at, Units other, int otherAt) {
-        T here = items.get(at);
-        T there = sameType(other).get(otherAt);
-        return here.equals(there);
+    boolean same(int at, Units other, int otherAt, int count) {
+        int i = 0;
+        while (i < count && items.get(at + i).equals(sameType(other).get(otherAt + i))) {
+            i++;
+        }
+        return i == count;
     }
 
     @Override

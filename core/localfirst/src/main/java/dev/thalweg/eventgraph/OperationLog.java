@@ -191,25 +191,33 @@ final class OperationLog {
         boolean[] same = {true};
         int[] next = {event};
         batch.visit(cursor, count, (operation, done, units, textFrom) -> {
-            for (int i = 0; same[0] && i < units; i++) {
-                same[0] = matches(next[0] + i, batch, operation, done + i, textFrom + i);
+            for (int i = 0; same[0] && i < units;) {
+                int run = find(next[0] + i);
+                int offset = next[0] + i - lv[run];
+                int part = Math.min(units - i, length[run] - offset);
+                same[0] = matches(run, offset, part, batch, operation, done + i, textFrom + i);
+                i += part;
             }
             next[0] += units;
         });
         return same[0];
     }
 
-    private boolean matches(int event, Batch batch, int operation, int done, int textFrom) {
-        int run = find(event);
-        int offset = event - lv[run];
+    /* Compares a part of a run with a part of an operation. */
+    private boolean matches(int run, int offset, int count, Batch batch, int operation, int done, int textFrom) {
         int how = batch.kind(operation);
+        int here = position(run, offset, offset + 1);
+        int there = batch.position(operation, done, 1);
         if (how == MARK || kind[run] == MARK) {
-            return how == kind[run] && inserted.marks.get(position[run] + offset)
-                    .equals(batch.inserted.marks.get(batch.position(operation, done, 1)));
+            boolean same = how == kind[run];
+            for (int i = 0; same && i < count; i++) {
+                same = inserted.marks.get(here + i).equals(batch.inserted.marks.get(there + i));
+            }
+            return same;
         }
-        boolean inserts = how == INSERT;
-        return inserts == (kind[run] == INSERT)
-                && position(run, offset, offset + 1) == batch.position(operation, done, 1)
-                && (!inserts || inserted.same(content[run] + offset, batch.inserted, textFrom));
+        // A single deletion has no direction.
+        return here == there && (how == INSERT
+                ? kind[run] == INSERT && inserted.same(content[run] + offset, batch.inserted, textFrom, count)
+                : kind[run] == how || kind[run] != INSERT && count == 1);
     }
 }

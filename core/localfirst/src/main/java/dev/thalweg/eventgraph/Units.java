@@ -32,8 +32,8 @@ abstract class Units {
     /** Removes all units but the first {@code count}. */
     abstract void truncate(int count);
 
-    /** Returns whether a unit equals one of another container of the same kind. */
-    abstract boolean same(int at, Units other, int otherAt);
+    /** Returns whether units equal those of another container of the same kind. */
+    abstract boolean same(int at, Units other, int otherAt, int count);
 
     /** Returns whether a unit and the previous one are inseparable, as a surrogate pair. */
     boolean isWithin(int at) {

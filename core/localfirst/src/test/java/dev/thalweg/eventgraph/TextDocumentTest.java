@@ -327,6 +327,35 @@ class TextDocumentTest {
     }
 
     @Test
+    void knownEventsMustEqualTheirDuplicatesUnitByUnit() throws ProtocolException {
+        List<List<TextOperation>> histories = List.of(List.of(new TextOperation.Insert(2, "xyz")),
+                List.of(new TextOperation.Insert(2, "x-z")), List.of(new TextOperation.Insert(2, "xy-")),
+                List.of(new TextOperation.Insert(3, "xyz")),
+                List.of(new TextOperation.Insert(2, "xy"), new TextOperation.Insert(3, "z")),
+                List.of(new TextOperation.Delete(2, 3)),
+                List.of(new TextOperation.Delete(2, 2), new TextOperation.Delete(1, 1)),
+                List.of(new TextOperation.Delete(2, 1), new TextOperation.Delete(1, 2)),
+                List.of(new TextOperation.Delete(2, 1), new TextOperation.Delete(1, 1), new TextOperation.Delete(0, 1)));
+        List<TextDocument> documents = new ArrayList<>();
+        for (List<TextOperation> operations : histories) {
+            TextDocument document = typed("ann", "river");
+            document.merge(List.of(new TextRun(new EventId("bob", 0), document.version(), operations)));
+            documents.add(document);
+        }
+        for (TextDocument here : documents) {
+            for (TextDocument there : documents) {
+                if (here == there) {
+                    assertThat(here.merge(there.encode(false)).change().edits()).isEmpty();
+                    assertThat(here.merge(there.runs()).change().edits()).isEmpty();
+                } else {
+                    assertThatThrownBy(() -> here.merge(there.encode(false))).hasMessageContaining("two histories");
+                    assertThatThrownBy(() -> here.merge(there.runs())).hasMessageContaining("two histories");
+                }
+            }
+        }
+    }
+
+    @Test
     void encodesWholeSurrogatePairs() throws ProtocolException {
         TextDocument ann = typed("ann", "a" + SMILE + "b" + SMILE);
         TextDocument bob = new TextDocument("bob");
