@@ -1,6 +1,7 @@
 package dev.thalweg.eventgraph;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.bytes.internal.Ascii;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.lz4.internal.Lz4Block;
 
@@ -65,7 +66,18 @@ final class CompressedBlock {
 
     static char[] readText(ByteSource in) throws ProtocolException {
         int units = in.number("the length of a text", Integer.MAX_VALUE);
+        return decode(readBlock(in), units);
+    }
+
+    /** Reads a text like {@link #readText}. ASCII needs no intermediate array. */
+    static String readString(ByteSource in) throws ProtocolException {
+        int units = in.number("the length of a text", Integer.MAX_VALUE);
         ByteSource utf8 = readBlock(in);
+        String ascii = units == utf8.left() ? Ascii.decode(utf8.bytes(), utf8.at(), units) : null;
+        return ascii == null ? new String(decode(utf8, units)) : ascii;
+    }
+
+    private static char[] decode(ByteSource utf8, int units) throws ProtocolException {
         if (units > utf8.left()) {
             throw new ProtocolException("a text of " + units + " units cannot have " + utf8.left() + " bytes");
         }

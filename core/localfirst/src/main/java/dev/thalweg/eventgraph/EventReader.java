@@ -59,7 +59,7 @@ final class EventReader {
     }
 
     private void readMarks() throws ProtocolException {
-        JsonArray values = JsonCasts.array(JsonValue.parse(new String(CompressedBlock.readText(in)), EventFormat.MARKS),
+        JsonArray values = JsonCasts.array(JsonValue.parse(CompressedBlock.readString(in), EventFormat.MARKS),
                 "the marks");
         for (JsonValue value : values.values()) {
             batch.inserted.marks.add(TextMark.read(value));

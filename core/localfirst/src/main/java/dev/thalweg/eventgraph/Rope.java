@@ -26,7 +26,7 @@ final class Rope {
     private int unsettled;
 
     /* The text as it was loaded, until it is edited: many texts are only read. */
-    private char[] loaded = NO_CHARS;
+    private String loaded = "";
 
     Rope() {
         this(1024, 32);
@@ -55,23 +55,19 @@ final class Rope {
         return length;
     }
 
-    /**
-     * Sets the content of an empty rope.
-     *
-     * @param text must not be changed afterwards
-     */
-    void load(char[] text) {
+    /** Sets the content of an empty rope. */
+    void load(String text) {
         if (length > 0) {
             throw new IllegalStateException("the text is not empty");
         }
         loaded = text;
-        length = text.length;
+        length = text.length();
     }
 
     /* Builds the tree from the loaded text. */
     private void buildTree() {
-        char[] text = loaded;
-        loaded = NO_CHARS;
+        char[] text = loaded.toCharArray();
+        loaded = "";
         length = 0;
         insert(0, text, 0, text.length);
     }
@@ -119,7 +115,7 @@ final class Rope {
         if (count == 0) {
             return;
         }
-        if (loaded.length > 0) {
+        if (!loaded.isEmpty()) {
             buildTree();
         }
         seekForInsert(position);
@@ -203,7 +199,7 @@ final class Rope {
     }
 
     void delete(int position, int count) {
-        if (loaded.length > 0) {
+        if (!loaded.isEmpty()) {
             buildTree();
         }
         int left = count;
@@ -250,8 +246,8 @@ final class Rope {
     }
 
     char charAt(int position) {
-        if (loaded.length > 0) {
-            return loaded[position];
+        if (!loaded.isEmpty()) {
+            return loaded.charAt(position);
         }
         if (position < leafStart || position >= leafStart + leafLength(leaf)) {
             seek(position);
@@ -265,8 +261,8 @@ final class Rope {
         if (from == to) {
             return "";
         }
-        if (loaded.length > 0) {
-            return new String(loaded, from, to - from);
+        if (!loaded.isEmpty()) {
+            return loaded.substring(from, to);
         }
         seek(from);
         char[] out = new char[to - from];
@@ -285,7 +281,7 @@ final class Rope {
 
     /** Checks internal consistency. For tests. */
     void check() {
-        if (loaded.length > 0) {
+        if (!loaded.isEmpty()) {
             buildTree();
         }
         settle();

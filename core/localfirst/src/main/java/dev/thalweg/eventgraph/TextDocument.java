@@ -26,7 +26,7 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
     private final Chars chars;
     private final Rope rope;
     private final Walker walker;
-    /* Whether a surrogate was ever inserted; without any, positions need no check for pairs. */
+    /* Whether a surrogate was ever inserted, or the events are unread. Otherwise positions need no check for pairs. */
     private boolean surrogates;
     /* Created for requests that end inside a long deletion. */
     private @Nullable TextHistory history;
@@ -426,11 +426,11 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
             document.store.load(contents,
                     (version, firstNew) -> document.apply(version, firstNew, done));
         } else {
-            char[] text = CompressedBlock.readText(state);
+            String text = CompressedBlock.readString(state);
             state.requireEnd("the text");
-            document.store.loadLater(contents, (version, firstNew) -> {});
+            document.store.loadLater(contents, (version, firstNew) -> document.surrogates = document.chars.haveSurrogates());
             document.rope.load(text);
-            document.surrogates = Surrogates.areIn(text);
+            document.surrogates = true;
         }
         return document;
     }

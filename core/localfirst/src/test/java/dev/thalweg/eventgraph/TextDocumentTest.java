@@ -356,6 +356,15 @@ class TextDocumentTest {
     }
 
     @Test
+    void aLoadedTextProtectsItsPairsBeforeAndAfterItsEventsAreRead() throws ProtocolException {
+        TextDocument loaded = TextDocument.load("ann", typed("ann", "a" + SMILE).encode(true));
+        assertThatThrownBy(() -> loaded.insert(2, "x")).hasMessage("position 2 is inside a surrogate pair");
+        assertThat(loaded.graph().size()).isEqualTo(3);
+        assertThatThrownBy(() -> loaded.delete(1, 1)).hasMessage("position 2 is inside a surrogate pair");
+        assertThat(loaded.text(1, 3)).isEqualTo(SMILE);
+    }
+
+    @Test
     void encodesWholeSurrogatePairs() throws ProtocolException {
         TextDocument ann = typed("ann", "a" + SMILE + "b" + SMILE);
         TextDocument bob = new TextDocument("bob");
