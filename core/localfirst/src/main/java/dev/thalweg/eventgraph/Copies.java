@@ -1,7 +1,5 @@
 package dev.thalweg.eventgraph;
 
-import java.util.Arrays;
-
 /** Maps deleted units to the copies that undo and redo inserted in their place. */
 final class Copies {
     /*
@@ -23,7 +21,7 @@ final class Copies {
         ends.add(copy + count);
         sources.add(unit);
         if (links.length < copy + count) {
-            links = Arrays.copyOf(links, Math.max(copy + count, 2 * links.length));
+            links = IntList.resized(links, Math.max(copy + count, 2 * links.length));
         }
         for (int i = 0; i < count; i++) {
             int original = original(unit + i);

@@ -17,6 +17,14 @@ final class IntList {
         items = capacity == 0 ? NONE : new int[capacity];
     }
 
+    /** Does what {@link Arrays#copyOf} does, which in JavaScript copies each value by itself. */
+    static int[] resized(int[] values, int length) {
+        int[] copy = new int[length];
+        int count = Math.min(values.length, length);
+        System.arraycopy(values, 0, copy, 0, count);
+        return copy;
+    }
+
     int size() {
         return size;
     }
@@ -36,13 +44,13 @@ final class IntList {
     /** Reserves capacity for more values. */
     void reserve(int more) {
         if (size + more > items.length) {
-            items = Arrays.copyOf(items, size + more);
+            items = resized(items, size + more);
         }
     }
 
     void add(int value) {
         if (size == items.length) {
-            items = Arrays.copyOf(items, 2 * size + 4);
+            items = resized(items, 2 * size + 4);
         }
         items[size++] = value;
     }

@@ -15,14 +15,20 @@ final class LeafTree {
     private int[] count;
     private int[] level;
     private int[] parent;
+    /* The index of a node in `child`. */
+    private int[] nodeSlot = new int[16];
     private int nodes;
     /* Unused nodes, linked through `parent`; -1 ends the list. */
     private int free;
     private int root;
     private int[] leafParent = new int[16];
+    private int[] leafSlot = new int[16];
     private int[] after = new int[16];
     private int[] before = new int[16];
     private final int[] totals;
+    /* By measure: the leaf of the last query or -1, and the width before it. The next query is often for the same leaf. */
+    private final int[] recent;
+    private final int[] recentStart;
 
     /** Set by {@link #find}: the offset of the position in the leaf. */
     int rest;
@@ -33,6 +39,8 @@ final class LeafTree {
         this.fan = fan;
         widths = new int[measures][16 * fan];
         totals = new int[measures];
+        recent = new int[measures];
+        recentStart = new int[measures];
         child = new int[16 * fan];
         count = new int[16];
         level = new int[16];
@@ -51,8 +59,9 @@ final class LeafTree {
         for (int m = 0; m < widths.length; m++) {
             widths[m][0] = 0;
             totals[m] = 0;
+            recent[m] = -1;
         }
-        leafParent[0] = 0;
+        adopt(0, 0);
         after[0] = -1;
         before[0] = -1;
     }
@@ -87,6 +96,12 @@ final class LeafTree {
      */
     int find(int measure, int position, int other) {
         int[] own = widths[measure];
+        int leaf = recent[measure];
+        rest = position - recentStart[measure];
+        if (leaf >= 0 && rest >= 0 && rest < own[leafSlot[leaf]]) {
+            skipped = widthBefore(leaf, other);
+            return leaf;
+        }
         int[] others = widths[other];
         int left = position;
         int sum = 0;
@@ -101,44 +116,31 @@ final class LeafTree {
             if (level[node] == 1) {
                 rest = left;
                 skipped = sum;
+                remember(child[at], measure, position - left);
+                remember(child[at], other, sum);
                 return child[at];
             }
             node = child[at];
         }
     }
 
+    private void remember(int leaf, int measure, int start) {
+        recent[measure] = leaf;
+        recentStart[measure] = start;
+    }
+
     /** Changes the width of a leaf. */
     void add(int leaf, int measure, int delta) {
         int[] own = widths[measure];
-        int key = leaf;
+        int at = leafSlot[leaf];
         for (int node = leafParent[leaf]; node >= 0; node = parent[node]) {
-            own[slot(node, key)] += delta;
-            key = node;
+            own[at] += delta;
+            at = nodeSlot[node];
         }
         totals[measure] += delta;
-    }
-
-    /** Changes the width of a leaf in the first two measures. */
-    void addBoth(int leaf, int delta0, int delta1) {
-        int[] widths0 = widths[0];
-        int[] widths1 = widths[1];
-        int key = leaf;
-        for (int node = leafParent[leaf]; node >= 0; node = parent[node]) {
-            int at = slot(node, key);
-            widths0[at] += delta0;
-            widths1[at] += delta1;
-            key = node;
+        if (recent[measure] != leaf) {
+            recent[measure] = -1;
         }
-        totals[0] += delta0;
-        totals[1] += delta1;
-    }
-
-    private int slot(int node, int key) {
-        int at = node * fan;
-        while (child[at] != key) {
-            at++;
-        }
-        return at;
     }
 
     /** Inserts a leaf after another and moves a part of its width to the new one. */
@@ -146,6 +148,7 @@ final class LeafTree {
         if (fresh >= leafParent.length) {
             int more = 2 * fresh;
             leafParent = Arrays.copyOf(leafParent, more);
+            leafSlot = Arrays.copyOf(leafSlot, more);
             after = Arrays.copyOf(after, more);
             before = Arrays.copyOf(before, more);
         }
@@ -176,14 +179,20 @@ final class LeafTree {
             own[slot + 1] = moved[m];
         }
         count[node]++;
-        adopt(node, fresh);
+        adopt(node, slot + 1);
     }
 
-    private void adopt(int node, int fresh) {
-        if (level[node] == 1) {
-            leafParent[fresh] = node;
-        } else {
-            parent[fresh] = node;
+    private int slot(int node, int key) {
+        return level[node] == 1 ? leafSlot[key] : nodeSlot[key];
+    }
+
+    /* Records where the children of a node are, from an index in `child` on. */
+    private void adopt(int node, int from) {
+        int[] parents = level[node] == 1 ? leafParent : parent;
+        int[] slots = level[node] == 1 ? leafSlot : nodeSlot;
+        for (int at = from; at < node * fan + count[node]; at++) {
+            parents[child[at]] = node;
+            slots[child[at]] = at;
         }
     }
 
@@ -196,7 +205,7 @@ final class LeafTree {
                 widths[m][top * fan] = totals[m];
             }
             parent[top] = -1;
-            parent[node] = top;
+            adopt(top, top * fan);
             root = top;
         }
         int right = newNode(level[node]);
@@ -213,9 +222,7 @@ final class LeafTree {
         }
         count[node] = half;
         count[right] = moving;
-        for (int i = 0; i < moving; i++) {
-            adopt(right, child[right * fan + i]);
-        }
+        adopt(right, right * fan);
         insert(parent[node], node, right, moved);
     }
 
@@ -231,6 +238,7 @@ final class LeafTree {
             count = Arrays.copyOf(count, more);
             level = Arrays.copyOf(level, more);
             parent = Arrays.copyOf(parent, more);
+            nodeSlot = Arrays.copyOf(nodeSlot, more);
             child = Arrays.copyOf(child, more * fan);
             for (int m = 0; m < widths.length; m++) {
                 widths[m] = Arrays.copyOf(widths[m], more * fan);
@@ -262,6 +270,8 @@ final class LeafTree {
             System.arraycopy(own, slot + 1, own, slot, tail);
         }
         count[node]--;
+        adopt(node, slot);
+        Arrays.fill(recent, -1);
         while (level[root] > 1 && count[root] == 1) {
             int old = root;
             root = child[root * fan];
@@ -277,16 +287,19 @@ final class LeafTree {
 
     /** Returns the total width of the leaves before a leaf. */
     int widthBefore(int leaf, int measure) {
-        int[] own = widths[measure];
-        int sum = 0;
-        int key = leaf;
-        for (int node = leafParent[leaf]; node >= 0; node = parent[node]) {
-            for (int at = node * fan; child[at] != key; at++) {
-                sum += own[at];
+        if (recent[measure] != leaf) {
+            int[] own = widths[measure];
+            int sum = 0;
+            int end = leafSlot[leaf];
+            for (int node = leafParent[leaf]; node >= 0; node = parent[node]) {
+                for (int at = node * fan; at < end; at++) {
+                    sum += own[at];
+                }
+                end = nodeSlot[node];
             }
-            key = node;
+            remember(leaf, measure, sum);
         }
-        return sum;
+        return recentStart[measure];
     }
 
     /** Returns whether a leaf precedes another. */
@@ -335,7 +348,7 @@ final class LeafTree {
         for (int at = node * fan; at < node * fan + count[node]; at++) {
             int[] own = new int[widths.length];
             if (level[node] == 1) {
-                if (child[at] != leaf || leafParent[leaf] != node) {
+                if (child[at] != leaf || leafParent[leaf] != node || leafSlot[leaf] != at) {
                     throw new IllegalStateException("expected leaf " + leaf + ", found " + child[at]);
                 }
                 for (int m = 0; m < own.length; m++) {
@@ -343,7 +356,7 @@ final class LeafTree {
                 }
                 leaf = after[leaf];
             } else {
-                if (parent[child[at]] != node || level[child[at]] != level[node] - 1) {
+                if (parent[child[at]] != node || nodeSlot[child[at]] != at || level[child[at]] != level[node] - 1) {
                     throw new IllegalStateException("node " + child[at] + " is not where it should be");
                 }
                 leaf = check(child[at], own, leafWidths, leaf);

@@ -32,13 +32,17 @@ final class SpanTree {
     /** Arrays more than this many times larger than needed are shrunk. */
     private static final int MAX_EXCESS = 4;
 
+    /* The fields of a span. They are in one array, so that one copy makes room for a span. */
+    private static final int ID = 0;
+    private static final int LENGTH = 1;
+    private static final int STATE = 2;
+    private static final int LEFT = 3;
+    private static final int RIGHT = 4;
+    private static final int SPAN = 5;
+
     private final int capacity;
     private final LeafTree tree;
-    private int[] id;
-    private int[] length;
-    private int[] left;
-    private int[] right;
-    private int[] state;
+    private int[] spans;
     private int[] count = new int[16];
     private int leaves;
     private final int[] moved = new int[3];
@@ -52,7 +56,7 @@ final class SpanTree {
     /* The capacity reserved in `where`. */
     private int reserved;
 
-    /* The cursor: a leaf, the index of a span in the arrays, and an offset in the span. */
+    /* The cursor: a leaf, the index of a span in the array, and an offset in the span. */
     int leaf;
     int at;
     int offset;
@@ -62,11 +66,7 @@ final class SpanTree {
     SpanTree(int capacity, int fan) {
         this.capacity = capacity;
         tree = new LeafTree(3, fan);
-        id = new int[16 * capacity];
-        length = new int[16 * capacity];
-        left = new int[16 * capacity];
-        right = new int[16 * capacity];
-        state = new int[16 * capacity];
+        spans = new int[start(count.length)];
     }
 
     /**
@@ -80,13 +80,25 @@ final class SpanTree {
         tree.reset();
         leaves = 1;
         count[0] = 1;
-        id[0] = PLACEHOLDER;
-        length[0] = PLACEHOLDER_LENGTH;
-        left[0] = -1;
-        right[0] = -1;
-        state[0] = INSERTED;
-        tree.addBoth(0, PLACEHOLDER_LENGTH, PLACEHOLDER_LENGTH);
-        tree.add(0, BEFORE, PLACEHOLDER_LENGTH);
+        spans[ID] = PLACEHOLDER;
+        spans[LENGTH] = PLACEHOLDER_LENGTH;
+        spans[LEFT] = -1;
+        spans[RIGHT] = -1;
+        spans[STATE] = INSERTED;
+        for (int measure = PREPARED; measure <= BEFORE; measure++) {
+            tree.add(0, measure, PLACEHOLDER_LENGTH);
+        }
+        toStart();
+    }
+
+    /* Returns the index of the first span of a leaf. */
+    private int start(int ofLeaf) {
+        return ofLeaf * capacity * SPAN;
+    }
+
+    /* Returns the index after the last span of a leaf. */
+    private int end(int ofLeaf) {
+        return start(ofLeaf) + count[ofLeaf] * SPAN;
     }
 
     /** Returns the number of units present in the prepared or the effect version, minus {@link #PLACEHOLDER_LENGTH}. */
@@ -95,39 +107,39 @@ final class SpanTree {
     }
 
     int id() {
-        return id[at];
+        return spans[at + ID];
     }
 
     int length() {
-        return length[at];
+        return spans[at + LENGTH];
     }
 
     /** Returns the left origin of the span's first unit, or -1. */
     int left() {
-        return left[at];
+        return spans[at + LEFT];
     }
 
     /** Returns the right origin of all units of the span. */
     int right() {
-        return right[at];
+        return spans[at + RIGHT];
     }
 
     int state() {
-        return state[at];
+        return spans[at + STATE];
     }
 
     boolean isPrepared() {
-        return state[at] >> 1 == 1;
+        return spans[at + STATE] >> 1 == 1;
     }
 
     boolean isInEffect() {
-        return (state[at] & EVER_DELETED) == 0;
+        return (spans[at + STATE] & EVER_DELETED) == 0;
     }
 
     /** Moves the cursor to the start. */
     void toStart() {
         leaf = tree.first();
-        at = leaf * capacity;
+        at = start(leaf);
         offset = 0;
         effect = 0;
     }
@@ -137,44 +149,48 @@ final class SpanTree {
         leaf = tree.find(PREPARED, position, EFFECT);
         int rest = tree.rest;
         int sum = tree.skipped;
-        int i = leaf * capacity;
+        int i = start(leaf);
         while (true) {
-            int s = state[i];
+            int s = spans[i + STATE];
             if (s >> 1 == 1) {
-                if (rest < length[i]) {
+                if (rest < spans[i + LENGTH]) {
                     break;
                 }
-                rest -= length[i];
+                rest -= spans[i + LENGTH];
             }
             if ((s & EVER_DELETED) == 0) {
-                sum += length[i];
+                sum += spans[i + LENGTH];
             }
-            i++;
+            i += SPAN;
         }
         at = i;
         offset = rest;
-        effect = (state[i] & EVER_DELETED) == 0 ? sum + rest : sum;
+        effect = (spans[i + STATE] & EVER_DELETED) == 0 ? sum + rest : sum;
     }
 
     /** Moves the cursor to a unit by its id. Does not set {@link #effect}. */
     void toId(int unit) {
-        leaf = unit >= PLACEHOLDER ? tree.find(BEFORE, unit - PLACEHOLDER, BEFORE) : where[unit - origin];
-        int i = leaf * capacity;
-        while (unit < id[i] || unit >= id[i] + length[i]) {
-            i++;
+        int found = unit >= PLACEHOLDER ? tree.find(BEFORE, unit - PLACEHOLDER, BEFORE) : where[unit - origin];
+        int start = start(found);
+        int end = end(found);
+        // The unit is often next to the last one.
+        int i = found == leaf ? Math.max(start, at - 2 * SPAN) : start;
+        while (unit < spans[i + ID] || unit >= spans[i + ID] + spans[i + LENGTH]) {
+            i = i + SPAN == end ? start : i + SPAN;
         }
+        leaf = found;
         at = i;
-        offset = unit - id[i];
+        offset = unit - spans[i + ID];
     }
 
     /** Moves the cursor to a unit by its position in a measure. Does not set {@link #effect}. */
     void toUnit(int measure, int position) {
         leaf = tree.find(measure, position, measure);
         int rest = tree.rest;
-        int i = leaf * capacity;
-        while (!counts(i, measure) || rest >= length[i]) {
-            rest -= counts(i, measure) ? length[i] : 0;
-            i++;
+        int i = start(leaf);
+        while (!counts(i, measure) || rest >= spans[i + LENGTH]) {
+            rest -= counts(i, measure) ? spans[i + LENGTH] : 0;
+            i += SPAN;
         }
         at = i;
         offset = rest;
@@ -183,8 +199,8 @@ final class SpanTree {
     /** Returns the width before the cursor in a measure. */
     int widthBefore(int measure) {
         int sum = tree.widthBefore(leaf, measure);
-        for (int i = leaf * capacity; i < at; i++) {
-            sum += counts(i, measure) ? length[i] : 0;
+        for (int i = start(leaf); i < at; i += SPAN) {
+            sum += counts(i, measure) ? spans[i + LENGTH] : 0;
         }
         return counts(at, measure) ? sum + offset : sum;
     }
@@ -196,9 +212,9 @@ final class SpanTree {
 
     private boolean counts(int slot, int measure) {
         return switch (measure) {
-            case PREPARED -> state[slot] >> 1 == 1;
-            case EFFECT -> (state[slot] & EVER_DELETED) == 0;
-            default -> id[slot] >= PLACEHOLDER;
+            case PREPARED -> spans[slot + STATE] >> 1 == 1;
+            case EFFECT -> (spans[slot + STATE] & EVER_DELETED) == 0;
+            default -> spans[slot + ID] >= PLACEHOLDER;
         };
     }
 
@@ -209,8 +225,8 @@ final class SpanTree {
      */
     boolean next() {
         offset = 0;
-        if (at + 1 < leaf * capacity + count[leaf]) {
-            at++;
+        if (at + SPAN < end(leaf)) {
+            at += SPAN;
             return true;
         }
         int after = tree.after(leaf);
@@ -218,7 +234,7 @@ final class SpanTree {
             return false;
         }
         leaf = after;
-        at = leaf * capacity;
+        at = start(leaf);
         return true;
     }
 
@@ -241,28 +257,36 @@ final class SpanTree {
         return before;
     }
 
+    /** Compares two values of {@link #at} by the order of their spans. The tree must not have changed since. */
+    int compare(int span, int other) {
+        int ownLeaf = span / start(1);
+        int otherLeaf = other / start(1);
+        return ownLeaf == otherLeaf ? span - other : tree.isBefore(ownLeaf, otherLeaf) ? -1 : 1;
+    }
+
     /** Inserts units with consecutive ids at the cursor. */
     void insert(int unit, int units, int unitLeft, int unitRight) {
-        if (offset == length[at] && id[at] + length[at] == unit && right[at] == unitRight && state[at] == INSERTED) {
-            length[at] += units;
+        if (offset == spans[at + LENGTH] && spans[at + ID] + spans[at + LENGTH] == unit && spans[at + RIGHT] == unitRight && spans[at + STATE] == INSERTED) {
+            spans[at + LENGTH] += units;
         } else {
-            boolean inside = offset > 0 && offset < length[at];
+            boolean inside = offset > 0 && offset < spans[at + LENGTH];
             makeRoom(inside ? 2 : 1);
             if (inside) {
                 split(offset);
             }
             if (offset > 0) {
-                at++;
+                at += SPAN;
                 offset = 0;
             }
-            open(at);
-            id[at] = unit;
-            length[at] = units;
-            left[at] = unitLeft;
-            right[at] = unitRight;
-            state[at] = INSERTED;
+            duplicate();
+            spans[at + ID] = unit;
+            spans[at + LENGTH] = units;
+            spans[at + LEFT] = unitLeft;
+            spans[at + RIGHT] = unitRight;
+            spans[at + STATE] = INSERTED;
         }
-        tree.addBoth(leaf, units, units);
+        tree.add(leaf, PREPARED, units);
+        tree.add(leaf, EFFECT, units);
         reserve(unit + units);
         Arrays.fill(where, unit - origin, unit + units - origin, leaf);
     }
@@ -270,34 +294,37 @@ final class SpanTree {
     /** Splits spans so that {@code units} units from the cursor on are one span, and moves the cursor to its start. */
     void isolate(int units) {
         // A long rest would move with each split of its leaf, which records the new leaf of each of its units.
-        while (id[at] < PLACEHOLDER && length[at] - offset - units > MAX_REST) {
+        while (spans[at + ID] < PLACEHOLDER && spans[at + LENGTH] - offset - units > MAX_REST) {
             makeRoom(1);
-            split(length[at] - MAX_REST);
+            split(spans[at + LENGTH] - MAX_REST);
         }
-        int pieces = (offset > 0 ? 1 : 0) + (offset + units < length[at] ? 1 : 0);
+        int pieces = (offset > 0 ? 1 : 0) + (offset + units < spans[at + LENGTH] ? 1 : 0);
         if (pieces == 0) {
             return;
         }
         makeRoom(pieces);
         if (offset > 0) {
             split(offset);
-            at++;
+            at += SPAN;
             offset = 0;
         }
-        if (units < length[at]) {
+        if (units < spans[at + LENGTH]) {
             split(units);
         }
     }
 
     /** Sets the state of the span at the cursor. */
     void setState(int next) {
-        int old = state[at];
-        int units = length[at];
+        int old = spans[at + STATE];
+        int units = spans[at + LENGTH];
         int prepared = (next >> 1 == 1 ? units : 0) - (old >> 1 == 1 ? units : 0);
         int inEffect = ((next & EVER_DELETED) == 0 ? units : 0) - ((old & EVER_DELETED) == 0 ? units : 0);
-        state[at] = next;
-        if (prepared != 0 || inEffect != 0) {
-            tree.addBoth(leaf, prepared, inEffect);
+        spans[at + STATE] = next;
+        if (prepared != 0) {
+            tree.add(leaf, PREPARED, prepared);
+        }
+        if (inEffect != 0) {
+            tree.add(leaf, EFFECT, inEffect);
         }
     }
 
@@ -314,7 +341,7 @@ final class SpanTree {
     void reserve(int end) {
         reserved = Math.max(reserved, end - origin);
         if (end - origin > where.length) {
-            where = Arrays.copyOf(where, Math.max(end - origin, where.length + (where.length >> 1)));
+            where = IntList.resized(where, Math.max(end - origin, where.length + (where.length >> 1)));
         }
     }
 
@@ -323,72 +350,53 @@ final class SpanTree {
         int need = Math.max(16, 2 * leaves);
         if (count.length > MAX_EXCESS * need) {
             count = Arrays.copyOf(count, need);
-            id = Arrays.copyOf(id, need * capacity);
-            length = Arrays.copyOf(length, need * capacity);
-            left = Arrays.copyOf(left, need * capacity);
-            right = Arrays.copyOf(right, need * capacity);
-            state = Arrays.copyOf(state, need * capacity);
+            spans = IntList.resized(spans, start(need));
         }
         if (where.length > MAX_EXCESS * Math.max(64, reserved)) {
-            where = Arrays.copyOf(where, Math.max(64, reserved));
+            where = IntList.resized(where, Math.max(64, reserved));
         }
     }
 
     /* Splits the span at the cursor after some units. The leaf must have room. */
     private void split(int units) {
-        int first = at;
-        at++;
-        open(at);
-        at = first;
-        id[at + 1] = id[at] + units;
-        length[at + 1] = length[at] - units;
-        left[at + 1] = id[at] + units - 1;
-        right[at + 1] = right[at];
-        state[at + 1] = state[at];
-        length[at] = units;
+        int next = at + SPAN;
+        duplicate();
+        spans[next + ID] += units;
+        spans[next + LENGTH] -= units;
+        spans[next + LEFT] = spans[at + ID] + units - 1;
+        spans[at + LENGTH] = units;
     }
 
-    private void open(int slot) {
-        int tail = leaf * capacity + count[leaf] - slot;
-        System.arraycopy(id, slot, id, slot + 1, tail);
-        System.arraycopy(length, slot, length, slot + 1, tail);
-        System.arraycopy(left, slot, left, slot + 1, tail);
-        System.arraycopy(right, slot, right, slot + 1, tail);
-        System.arraycopy(state, slot, state, slot + 1, tail);
+    /* Moves the span at the cursor and those after it, so that it is there twice. The leaf must have room. */
+    private void duplicate() {
+        int moving = end(leaf) - at;
+        System.arraycopy(spans, at, spans, at + SPAN, moving);
         count[leaf]++;
     }
 
     /* Splits the leaf if it has no room for more spans. The cursor stays at its span. */
-    private void makeRoom(int spans) {
-        if (count[leaf] + spans <= capacity) {
+    private void makeRoom(int added) {
+        if (count[leaf] + added <= capacity) {
             return;
         }
         if (leaves == count.length) {
             int more = 2 * leaves;
             count = Arrays.copyOf(count, more);
-            id = Arrays.copyOf(id, more * capacity);
-            length = Arrays.copyOf(length, more * capacity);
-            left = Arrays.copyOf(left, more * capacity);
-            right = Arrays.copyOf(right, more * capacity);
-            state = Arrays.copyOf(state, more * capacity);
+            spans = IntList.resized(spans, start(more));
         }
         int fresh = leaves++;
         int half = count[leaf] >> 1;
         int moving = count[leaf] - half;
-        int from = leaf * capacity + half;
-        int to = fresh * capacity;
-        System.arraycopy(id, from, id, to, moving);
-        System.arraycopy(length, from, length, to, moving);
-        System.arraycopy(left, from, left, to, moving);
-        System.arraycopy(right, from, right, to, moving);
-        System.arraycopy(state, from, state, to, moving);
+        int from = start(leaf) + half * SPAN;
+        int to = start(fresh);
+        System.arraycopy(spans, from, spans, to, moving * SPAN);
         count[leaf] = half;
         count[fresh] = moving;
         Arrays.fill(moved, 0);
-        for (int i = to; i < to + moving; i++) {
+        for (int i = to; i < end(fresh); i += SPAN) {
             measure(i, moved);
-            if (id[i] < PLACEHOLDER) {
-                Arrays.fill(where, id[i] - origin, id[i] + length[i] - origin, fresh);
+            if (spans[i + ID] < PLACEHOLDER) {
+                Arrays.fill(where, spans[i + ID] - origin, spans[i + ID] + spans[i + LENGTH] - origin, fresh);
             }
         }
         tree.split(leaf, fresh, moved);
@@ -401,7 +409,7 @@ final class SpanTree {
     private void measure(int slot, int[] sums) {
         for (int measure = PREPARED; measure <= BEFORE; measure++) {
             if (counts(slot, measure)) {
-                sums[measure] += length[slot];
+                sums[measure] += spans[slot + LENGTH];
             }
         }
     }
@@ -415,18 +423,18 @@ final class SpanTree {
                 throw new IllegalStateException("leaf " + each + " holds " + count[each]);
             }
             int[] sums = new int[3];
-            for (int i = each * capacity; i < each * capacity + count[each]; i++) {
+            for (int i = start(each); i < end(each); i += SPAN) {
                 measure(i, sums);
-                if (length[i] < 1) {
-                    throw new IllegalStateException("a span of length " + length[i]);
+                if (spans[i + LENGTH] < 1) {
+                    throw new IllegalStateException("a span of length " + spans[i + LENGTH]);
                 }
-                if (id[i] >= PLACEHOLDER) {
-                    if (id[i] != under) {
-                        throw new IllegalStateException("expected " + under + ", found " + id[i]);
+                if (spans[i + ID] >= PLACEHOLDER) {
+                    if (spans[i + ID] != under) {
+                        throw new IllegalStateException("expected " + under + ", found " + spans[i + ID]);
                     }
-                    under += length[i];
+                    under += spans[i + LENGTH];
                 } else {
-                    for (int unit = id[i]; unit < id[i] + length[i]; unit++) {
+                    for (int unit = spans[i + ID]; unit < spans[i + ID] + spans[i + LENGTH]; unit++) {
                         if (where[unit - origin] != each) {
                             throw new IllegalStateException("unit " + unit + " is not in leaf " + each);
                         }

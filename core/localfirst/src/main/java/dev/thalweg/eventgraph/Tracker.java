@@ -272,7 +272,9 @@ final class Tracker {
         spans.reserve(event + count);
         int done = 0;
         while (done < count) {
-            spans.toPosition(position);
+            if (done == 0 || !spans.next() || !spans.isPrepared()) {
+                spans.toPosition(position);
+            }
             int take = Math.min(count - done, spans.length() - spans.offset);
             int effect = spans.effect;
             boolean inEffect = spans.isInEffect();

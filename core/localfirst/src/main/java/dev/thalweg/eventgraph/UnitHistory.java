@@ -35,8 +35,13 @@ final class UnitHistory {
     private int[] prepared = {};
     private final Versions versions;
 
-    /** Units with consecutive ids that are also neighbors in the text, and whether a change inserts or deletes them. */
-    record Piece(int unit, int count, boolean inserts) {}
+    /**
+     * Units with consecutive ids that are also neighbors in the text.
+     *
+     * @param inserts whether a change inserts or deletes them
+     * @param span where they were when the piece was made, for sorting
+     */
+    record Piece(int unit, int count, boolean inserts, int span) {}
 
     /** Receives the difference between two versions, from left to right. */
     interface Edits {
@@ -203,7 +208,7 @@ final class UnitHistory {
         List<Piece> pieces = new ArrayList<>();
         addPieces(deleted, false, pieces);
         addPieces(inserted, true, pieces);
-        pieces.sort((a, b) -> a == b ? 0 : spans.isBefore(a.unit(), b.unit()) ? -1 : 1);
+        pieces.sort((a, b) -> a.span() == b.span() ? a.unit() - b.unit() : spans.compare(a.span(), b.span()));
         return pieces;
     }
 
@@ -212,7 +217,7 @@ final class UnitHistory {
         for (int i = 0; i < units.size(); i++) {
             for (int unit = units.start(i); unit < units.end(i);) {
                 int count = Math.min(units.end(i) - unit, alike(unit));
-                pieces.add(new Piece(unit, count, insert));
+                pieces.add(new Piece(unit, count, insert, spans.at));
                 unit += count;
             }
         }
