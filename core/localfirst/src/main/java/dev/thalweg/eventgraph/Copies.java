@@ -40,6 +40,11 @@ final class Copies {
         return count;
     }
 
+    /** Returns whether an event or a later one has inserted a copy. */
+    boolean haveAnyFrom(int event) {
+        return ends.size() > 0 && ends.last() > event;
+    }
+
     /** Returns the latest copy of a unit, or the unit itself if it was never copied. */
     int latest(int unit) {
         int original = original(unit);

@@ -33,4 +33,29 @@ final class Ranges {
         bounds.add(start + count);
         total += count;
     }
+
+    /** Returns the numbers that are in these ranges and in none of the others, sorted and each once. */
+    Ranges without(Ranges others) {
+        // The two lowest bits of an edge tell whose it is, and whether it is an end.
+        IntList edges = new IntList(bounds.size() + others.bounds.size());
+        for (int i = 0; i < bounds.size(); i++) {
+            edges.add(bounds.get(i) << 2 | i & 1);
+        }
+        for (int i = 0; i < others.bounds.size(); i++) {
+            edges.add(others.bounds.get(i) << 2 | 2 | i & 1);
+        }
+        edges.sort();
+        Ranges rest = new Ranges();
+        int[] open = new int[2];
+        int from = 0;
+        for (int i = 0; i < edges.size(); i++) {
+            int edge = edges.get(i);
+            if (open[0] > 0 && open[1] == 0 && edge >> 2 > from) {
+                rest.add(from, (edge >> 2) - from);
+            }
+            from = edge >> 2;
+            open[edge >> 1 & 1] += (edge & 1) == 0 ? 1 : -1;
+        }
+        return rest;
+    }
 }

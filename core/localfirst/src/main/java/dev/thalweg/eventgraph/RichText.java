@@ -39,6 +39,8 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
     private int processed;
     /* For this replica's own marks, by event: where they may have replaced others. Recorded only for undo. */
     private final NavigableMap<Integer, List<MarkIndex.Range>> replaced = new TreeMap<>();
+    /* The marks that rollbacks have added. Reverting one with the step around it would bring back what was rolled back. */
+    private final IntList ofRollbacks = new IntList(0);
     /* The copies that undo has inserted, or null if there is no undo. */
     private @Nullable Copies restored;
     /* The end of the last insertion and the number of events after it. Typing on from there needs no corrections. */
@@ -291,7 +293,7 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
     void revert(int event) {
         catchUp();
         List<MarkIndex.Range> ranges = replaced.remove(event);
-        if (ranges == null) {
+        if (ranges == null || ofRollbacks.has(event)) {
             return;
         }
         String name = document.mark(event).name();
@@ -462,7 +464,12 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
     /** Reverts edits with a manager created for this text, see {@link TextUndoManager#rollBack}. */
     public RichChange rollBack(TextUndoManager manager, int savepoint) {
         catchUp();
-        return observed(settle(manager.rollBack(savepoint)), true);
+        int first = document.graph().size();
+        TextChange change = manager.rollBack(savepoint);
+        for (Integer mark = replaced.ceilingKey(first); mark != null; mark = replaced.ceilingKey(mark + 1)) {
+            ofRollbacks.add(mark);
+        }
+        return observed(settle(change), true);
     }
 
     /** Returns the text without marks. */

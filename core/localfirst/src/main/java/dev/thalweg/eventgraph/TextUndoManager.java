@@ -66,6 +66,10 @@ public final class TextUndoManager extends UndoManager<TextChange> {
         IntList marked = new IntList();
         collect(step, inserted, deleted, marked);
         Ranges away = visibleCopies(inserted);
+        if (copies.haveAnyFrom(event(step.from()))) {
+            // A rollback or another manager may have restored text within the step. Only the net effect is undone.
+            away = away.without(visibleCopies(deleted));
+        }
         Ranges back = restorable(deleted);
         // Deletions first: they do not affect the positions of restored text.
         Splices done = new Splices(false);
