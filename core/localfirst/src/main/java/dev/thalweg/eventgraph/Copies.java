@@ -73,6 +73,9 @@ final class Copies {
      * the order at the time of the step. Units that were first inserted after the step follow their left neighbour.
      */
     int place(UnitHistory units, int unit, int position, int step, int near) {
+        if (!haveAnyFrom(step)) {
+            return position;
+        }
         int high = position;
         for (int checked = 0; checked < near; checked++) {
             int earlier = lastOld(units, high - 1, step);
