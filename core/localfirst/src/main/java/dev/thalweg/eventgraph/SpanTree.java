@@ -266,7 +266,8 @@ final class SpanTree {
 
     /** Inserts units with consecutive ids at the cursor. */
     void insert(int unit, int units, int unitLeft, int unitRight) {
-        if (offset == spans[at + LENGTH] && spans[at + ID] + spans[at + LENGTH] == unit && spans[at + RIGHT] == unitRight && spans[at + STATE] == INSERTED) {
+        if (offset == spans[at + LENGTH] && spans[at + ID] + spans[at + LENGTH] == unit
+                && spans[at + RIGHT] == unitRight && spans[at + STATE] == INSERTED) {
             spans[at + LENGTH] += units;
         } else {
             boolean inside = offset > 0 && offset < spans[at + LENGTH];

@@ -428,7 +428,8 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
         } else {
             String text = CompressedBlock.readString(state);
             state.requireEnd("the text");
-            document.store.loadLater(contents, (version, firstNew) -> document.surrogates = document.chars.haveSurrogates());
+            document.store.loadLater(contents,
+                    (version, firstNew) -> document.surrogates = document.chars.haveSurrogates());
             document.rope.load(text);
             document.surrogates = true;
         }

@@ -335,7 +335,8 @@ class TextDocumentTest {
                 List.of(new TextOperation.Delete(2, 3)),
                 List.of(new TextOperation.Delete(2, 2), new TextOperation.Delete(1, 1)),
                 List.of(new TextOperation.Delete(2, 1), new TextOperation.Delete(1, 2)),
-                List.of(new TextOperation.Delete(2, 1), new TextOperation.Delete(1, 1), new TextOperation.Delete(0, 1)));
+                List.of(new TextOperation.Delete(2, 1), new TextOperation.Delete(1, 1),
+                        new TextOperation.Delete(0, 1)));
         List<TextDocument> documents = new ArrayList<>();
         for (List<TextOperation> operations : histories) {
             TextDocument document = typed("ann", "river");
