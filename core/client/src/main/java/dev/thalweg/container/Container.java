@@ -292,7 +292,8 @@ public interface Container {
      * Runs edits that are sent as one batch, which other clients apply completely or not at all. If an exception is
      * thrown, the edits are rolled back, newest first, and the exception is rethrown. An edit that makes the batch too
      * large throws an {@link IllegalArgumentException}; the limit is 32 MB, or 716,800 bytes in documents whose schema
-     * does not permit compression. Transactions can be nested; an inner one that fails rolls back only its own edits.
+     * does not permit compression. The consecutive edits of a tree are one operation, for which this method throws that
+     * exception. Transactions can be nested; an inner one that fails rolls back only its own edits.
      * In a detached document, edits take effect immediately and are not rolled back.
      *
      * @throws IllegalStateException if the container is closed

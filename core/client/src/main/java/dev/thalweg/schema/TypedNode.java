@@ -2,6 +2,7 @@ package dev.thalweg.schema;
 
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.internal.SchemaRules;
+import dev.thalweg.dds.tree.internal.TreeKernel;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,7 @@ public final class TypedNode<T> {
         if (before.equals(after)) {
             return;
         }
-        node.tree().transaction(() -> {
+        TreeKernel.asOneEdit(node.tree(), () -> {
             if (!type.valueClass.isInstance(after) || !TreeUpdate.apply(type, node, before, after)) {
                 throw new IllegalArgumentException("a node of type " + typeName() + " cannot become " + after
                         + ": replace it in its parent");

@@ -158,6 +158,11 @@ public final class ChannelDriver<O extends ChannelOperation> {
         return object.startWithdrawal(oldest, true);
     }
 
+    /** Tells the observer of a data structure that an operation of which its listeners have learned was not submitted. */
+    public static void dropped(SharedObject<?, ?> object, ChannelOperation operation) {
+        object.dropped(operation);
+    }
+
     /** Returns the restores that have changed a DDS. Internal. */
     public static Restores restores(SharedObject<?, ?> object) {
         return object.restores();

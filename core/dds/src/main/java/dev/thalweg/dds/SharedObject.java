@@ -217,7 +217,13 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
                 tracker.replaced(operation, again);
             }
             requireHost().submit(again.toJson(), again);
-        } else if (observer != null) {
+        } else {
+            dropped(operation);
+        }
+    }
+
+    final void dropped(ChannelOperation operation) {
+        if (observer != null) {
             observer.dropped(mine(operation));
         }
     }

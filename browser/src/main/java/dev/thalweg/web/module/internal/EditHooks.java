@@ -43,7 +43,11 @@ final class EditHooks {
 
     static void install(JsContainer document, ContainerRuntime container) {
         EditIds ids = container.submissions.ids;
-        LastId last = () -> Js.array(List.of(JsonValue.of(ids.origin), JsonValue.of(ids.count)));
+        LastId last = () -> {
+            // An edit gets its id when it is submitted.
+            container.submissions.submitHeld();
+            return Js.array(List.of(JsonValue.of(ids.origin), JsonValue.of(ids.count)));
+        };
         Secrets secrets = test -> ids.secret = edit -> test.test(Js.out(UnsentEdits.of(edit, "").toJson()));
         define(document, last, secrets, settled -> ReturnedStates.settle(container, settled), edit -> {
             try {

@@ -15,6 +15,7 @@ import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.dds.internal.EditContext;
+import dev.thalweg.dds.internal.JoiningHost;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.internal.OperationContext;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * summary tree, which is written to the next summary again. A {@linkplain #loadLater deferred} DDS is loaded from that tree
  * by the first call that needs it.
  */
-public final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.Owner {
+public final class Channel implements ChannelHost, PostponingHost, JoiningHost, UserHost, PendingOp.Owner {
     /** A restored operation that another client has sent in another form, and the batch that had it. */
     private record Sent(PendingOp.Edit edit, PendingBatch batch) {}
 
@@ -475,6 +476,7 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
     @Override
     public void requireWritable(JsonValue contents) {
         requireWritable();
+        submitHeld();
         kept = null;
         String text = envelope(contents);
         container.submissions.requireFits(text);
@@ -520,6 +522,21 @@ public final class Channel implements ChannelHost, PostponingHost, UserHost, Pen
     @Override
     public void afterMessages(Runnable work) {
         container.deltas.runs.postpone(() -> notifyObject(known -> work.run()));
+    }
+
+    @Override
+    public boolean mayHoldBack() {
+        return attached() && writable() && container.submissions.mayHoldBack();
+    }
+
+    @Override
+    public void holdBack(BooleanSupplier submit) {
+        container.submissions.holdBack(submit);
+    }
+
+    @Override
+    public void submitHeld() {
+        container.submissions.submitHeld();
     }
 
     @Override

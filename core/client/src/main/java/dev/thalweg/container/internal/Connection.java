@@ -168,6 +168,7 @@ public final class Connection {
         if (state == ConnectionState.CLOSED) {
             return;
         }
+        container.submissions.submitHeld();
         disconnect(failure.message());
         change(ConnectionState.CLOSED, failure.message());
         container.deltas.stop();

@@ -1,9 +1,12 @@
 package dev.thalweg.container.internal;
 
 import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.internal.JoiningHost;
 import dev.thalweg.platform.Timers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the operations of one turn of the event loop and sends them as a batch: at the end of the turn, at the end
@@ -27,6 +30,13 @@ public final class Outbox {
     private boolean inTransaction;
     /* Whether the turn contains the transaction of a listener. */
     private boolean joined;
+    /** Whether the edits of a transaction are running, and not its rollback. */
+    boolean editing;
+    /** Submits the edits that a data structure holds back, see {@link JoiningHost}. */
+    @Nullable
+    BooleanSupplier held;
+    /* Why that has failed. The caller that made it necessary could catch this, and go on without those edits. */
+    private @Nullable RuntimeException failure;
 
     Outbox(Timers timers, Submissions submissions) {
         this.timers = timers;
@@ -35,7 +45,7 @@ public final class Outbox {
 
     /** Returns the number of collected operations. */
     int size() {
-        return turn.size();
+        return turn.size() + (held == null ? 0 : 1);
     }
 
     void forEach(Listener<PendingOp> visitor) {
@@ -85,8 +95,22 @@ public final class Outbox {
         }
     }
 
+    /** See {@link JoiningHost#submitHeld}. */
+    void submitHeld() {
+        BooleanSupplier submit = held;
+        held = null;
+        try {
+            if (submit != null && !submit.getAsBoolean()) {
+                held = submit;
+            }
+        } catch (RuntimeException e) {
+            failure = e;
+        }
+    }
+
     /** Sends the collected operations, except during a transaction. */
     void flush() {
+        submitHeld();
         if (depth == 0 && !turn.isEmpty()) {
             boolean together = joined && bytes() <= submissions.maxBatchBytes();
             submissions.send(take(0), null, together);
@@ -95,6 +119,7 @@ public final class Outbox {
 
     /** Runs a transaction. If it throws, its operations are rolled back. */
     void batch(Runnable edits) {
+        submitHeld();
         if (!notifying) {
             flush();
         }
@@ -106,13 +131,25 @@ public final class Outbox {
         }
         depth++;
         boolean done = false;
+        boolean wasEditing = editing;
+        RuntimeException earlier = failure;
+        editing = true;
+        failure = null;
         try {
             edits.run();
+            submitHeld();
+            if (failure != null) {
+                throw failure;
+            }
             done = true;
         } finally {
+            editing = false;
             if (!done) {
+                submitHeld();
                 rollback(take(start));
             }
+            editing = wasEditing;
+            failure = earlier;
             depth--;
             inTransaction = !outermost;
             if (notifying) {

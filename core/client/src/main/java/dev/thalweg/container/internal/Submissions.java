@@ -9,12 +9,14 @@ import dev.thalweg.container.internal.work.EditDescriptions;
 import dev.thalweg.container.internal.work.Returns;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.internal.JoiningHost;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.ServiceConfiguration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,6 +151,27 @@ public final class Submissions implements BatchOrder {
     public void submit(PendingOp operation) {
         mayAwaitResult |= awaitsResult(operation);
         outbox.add(operation);
+        edited();
+    }
+
+    /* Without compression, an operation must fit one message, which each edit by itself may do. */
+    boolean mayHoldBack() {
+        outbox.submitHeld();
+        return outbox.editing && outbox.held == null && canCompress();
+    }
+
+    void holdBack(BooleanSupplier submit) {
+        outbox.submitHeld();
+        outbox.held = submit;
+        edited();
+    }
+
+    /** See {@link JoiningHost#submitHeld}. */
+    public void submitHeld() {
+        outbox.submitHeld();
+    }
+
+    private void edited() {
         if (!dirty) {
             dirty = true;
             late.seen = reference();
@@ -543,6 +566,7 @@ public final class Submissions implements BatchOrder {
 
     /** Calls a visitor for all unacknowledged operations. */
     public void forEach(Listener<PendingOp> visitor) {
+        outbox.submitHeld();
         taken.forEach(visitor::on);
         pending.forEach(visitor);
         burst.operations.forEach(visitor::on);

@@ -9,6 +9,7 @@ import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.EditContext;
+import dev.thalweg.dds.internal.JoiningHost;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.TreeChannelType;
@@ -40,6 +41,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
 
     final TreeKernel kernel;
     private final TreeEvents events;
+    private final JoinedEdits joined = new JoinedEdits(this);
 
     private SharedTree(String id, TreeKernel kernel) {
         super(id, kernel);
@@ -81,7 +83,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         if (initialized() && !kernel.showsInitial()) {
             throw new IllegalStateException("tree " + ChannelDriver.name(this) + " is already initialized");
         }
-        edit(editor -> editor.initialize(schema, root));
+        editAlone(editor -> editor.initialize(schema, root));
     }
 
     /**
@@ -110,7 +112,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         if (!initialized()) {
             throw new IllegalStateException("tree " + ChannelDriver.name(this) + " is not initialized");
         }
-        edit(editor -> editor.upgrade(schema));
+        editAlone(editor -> editor.upgrade(schema));
     }
 
     /**
@@ -125,7 +127,8 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
 
     /**
      * Makes several edits as one commit, which other clients apply and which is undone as a whole. If {@code edits}
-     * throws, its edits are reverted and nothing is sent. Transactions can be nested.
+     * throws, its edits are reverted and nothing is sent. Transactions can be nested. In a transaction of the container,
+     * consecutive edits are one commit anyway, and this method keeps its edits apart from them.
      */
     public void transaction(Runnable edits) {
         transaction(List.of(), edits);
@@ -140,7 +143,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
     public void transaction(List<TreeNode> required, Runnable edits) {
         Subscription hold = holdMessages();
         try {
-            edit(editor -> {
+            editAlone(editor -> {
                 required.forEach(node -> editor.require(own(node)));
                 edits.run();
             });
@@ -199,14 +202,19 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
     }
 
     void edit(Listener<Editor> edits) {
-        commit(edits, TreeCommit.Kind.EDIT, null, () -> {});
+        commit(edits, true, TreeCommit.Kind.EDIT, null, () -> {});
+    }
+
+    /* A transaction can get constraints at any time, which must not drop the edits before it. */
+    private void editAlone(Listener<Editor> edits) {
+        commit(edits, false, TreeCommit.Kind.EDIT, null, () -> {});
     }
 
     void revert(Commit commit, TreeCommit.Kind kind, Runnable done) {
         Undoable undoable = commit.undoable;
         CurrentEdit edit = ChannelDriver.currentEdit(this);
         edit.undoing(undoable == null ? 0 : undoable.start(),
-                () -> commit(editor -> editor.revert(commit, edit), kind, undoable, done));
+                () -> commit(editor -> editor.revert(commit, edit), false, kind, undoable, done));
     }
 
     void announce(List<TreeEvent> changes) {
@@ -217,13 +225,13 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         return hasListeners();
     }
 
-    private void commit(Listener<Editor> edits, TreeCommit.Kind kind, @Nullable Undoable reverted, Runnable done) {
+    private void commit(Listener<Editor> edits, boolean joins, TreeCommit.Kind kind, @Nullable Undoable reverted, Runnable done) {
         if (kernel.editing()) {
             kernel.edit(edits);
             return;
         }
         events.beforeEdit();
-        Commit commit = kernel.edit(edits);
+        Commit commit = joins ? joined.edit(edits) : kernel.edit(edits);
         done.run();
         TreeCommit made = commit == null || !commit.revertible() || !hasListeners() ? null
                 : new TreeCommit(this, commit, kind);
@@ -252,6 +260,19 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         @Override
         public void edit(Listener<Editor> edits) {
             SharedTree.this.edit(edits);
+        }
+
+        @Override
+        public void submitHeld() {
+            if (ChannelDriver.host(SharedTree.this) instanceof JoiningHost host) {
+                host.submitHeld();
+            }
+        }
+
+        @Override
+        public void refused(ChannelOperation operation) {
+            ChannelDriver.dropped(SharedTree.this, operation);
+            rolledBack();
         }
 
         @Override

@@ -42,6 +42,7 @@ public sealed interface TreeEvent extends ChannelEvent {
 
     /**
      * This client has made an edit or a transaction that can be undone. It precedes the other events of the edit.
+     * In a transaction of the container, the edits of the tree that follow it directly belong to the same commit.
      *
      * @param commit the edit
      */

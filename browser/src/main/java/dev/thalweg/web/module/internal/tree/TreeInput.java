@@ -4,6 +4,7 @@ import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.internal.SchemaRules;
+import dev.thalweg.dds.tree.internal.TreeKernel;
 import dev.thalweg.web.module.internal.js.Js;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ final class TreeInput {
 
     /** Makes an edit, and lets the program's objects stand for the inserted nodes before any listener runs. */
     void edit(SharedTree tree, ViewSchema schema, Runnable edit, Runnable bind) {
-        schema.write(!hasObjects() ? edit : () -> tree.transaction(() -> {
+        schema.write(!hasObjects() ? edit : () -> TreeKernel.asOneEdit(tree, () -> {
             edit.run();
             bind.run();
         }));

@@ -377,6 +377,16 @@ public final class Editor {
         }
     }
 
+    /** Returns whether {@link #run} is in progress. */
+    boolean running() {
+        return depth > 0;
+    }
+
+    /** Returns whether no edit has changed the data so far. */
+    boolean isEmpty() {
+        return draft.steps.isEmpty();
+    }
+
     /** Ends the edits, and gives them to a commit. */
     void finish(Commit commit) {
         commit.changes = finish();

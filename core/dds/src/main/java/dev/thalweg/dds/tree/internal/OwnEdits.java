@@ -1,13 +1,18 @@
 package dev.thalweg.dds.tree.internal;
 
 import dev.thalweg.dds.Listener;
+import dev.thalweg.json.JsonObject;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Runs this client's edits of a tree, makes commits of them, and submits these. */
 final class OwnEdits {
-    /** Null unless a transaction is running. */
+    /** Null unless an edit is running, or a commit is open. */
     @Nullable
     Editor editor;
+    /** The commit to which further edits can be added. The forest shows its edits, but the timeline lacks it. */
+    @Nullable
+    Commit open;
     /** The applied commit that the channel has not accepted yet. */
     @Nullable
     Commit submitting;
@@ -22,23 +27,15 @@ final class OwnEdits {
     /** See {@link TreeKernel#edit}. */
     @Nullable
     Commit edit(Listener<Editor> edits) {
+        finish();
         if (editor != null) {
             editor.run(edits);
             return null;
         }
-        kernel.summaries.requireEditable();
-        kernel.pending.late.finish();
-        kernel.settle();
-        kernel.tidy();
+        prepare();
         Commit first = kernel.showsInitial() ? newCommit() : null;
         Commit commit = newCommit();
-        Editor running = new Editor(kernel.timeline.forest, kernel.contents, kernel.duplicates, commit.revision);
-        editor = running;
-        try {
-            running.run(edits);
-        } finally {
-            editor = null;
-        }
+        Editor running = run(commit, edits);
         running.finish(commit);
         made(commit);
         if (commit.changes.isEmpty()) {
@@ -50,6 +47,72 @@ final class OwnEdits {
         }
         submit(commit);
         return commit;
+    }
+
+    /** See {@link TreeKernel#join}. */
+    @Nullable
+    Commit join(Listener<Editor> edits) {
+        if (editor != null) {
+            editor.run(edits);
+            return null;
+        }
+        prepare();
+        Commit commit = newCommit();
+        Editor running = run(commit, edits);
+        if (!running.isEmpty()) {
+            editor = running;
+            open = commit;
+            made(commit);
+        }
+        return open;
+    }
+
+    /** Lets the channel submit the open commit, unless one of its edits is running. */
+    void finish() {
+        if (open != null && !kernel.editing()) {
+            kernel.host().submitHeld();
+        }
+    }
+
+    /** Submits the open commit. */
+    void close() {
+        Commit commit = Objects.requireNonNull(open);
+        Objects.requireNonNull(editor).finish(commit);
+        open = null;
+        editor = null;
+        try {
+            submit(commit);
+        } catch (RuntimeException e) {
+            // Listeners have seen its edits, so they must see that these are gone.
+            Log log = new Log();
+            kernel.timeline.forest.apply(commit.changes.get(0), false, log);
+            kernel.host().changing();
+            kernel.timeline.forest.revert(log, 0);
+            commit.rollBack();
+            kernel.host().refused(new TreeOperation(JsonObject.EMPTY, commit));
+            throw e;
+        }
+        if (kernel.retention.retained.contains(commit)) {
+            Inverse.of(commit);
+        }
+    }
+
+    private void prepare() {
+        kernel.summaries.requireEditable();
+        kernel.pending.late.finish();
+        kernel.settle();
+        kernel.tidy();
+    }
+
+    private Editor run(Commit commit, Listener<Editor> edits) {
+        Editor running = new Editor(kernel.timeline.forest, kernel.contents, kernel.duplicates, commit.revision);
+        editor = running;
+        try {
+            running.run(edits);
+        } finally {
+            editor = null;
+        }
+        return running;
     }
 
     private Commit newCommit() {

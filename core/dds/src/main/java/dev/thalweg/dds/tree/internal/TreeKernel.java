@@ -1,5 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
@@ -72,6 +73,12 @@ public final class TreeKernel
         /** Makes edits as the application does. */
         void edit(Listener<Editor> edits);
 
+        /** Lets the container call {@link TreeKernel#close}. */
+        void submitHeld();
+
+        /** Called when the open commit could not be submitted, and has been taken back. */
+        void refused(ChannelOperation operation);
+
         /** Called before something other than an edit changes what this client shows. */
         void changing();
 
@@ -104,7 +111,7 @@ public final class TreeKernel
     public final TreeJournal journal = new TreeJournal(this, forest);
     private final Revisions revisions;
     final Timeline timeline;
-    private final Retention retention;
+    final Retention retention;
     private final Repetition repetition;
     final Contents contents;
     final Duplicates duplicates;
@@ -213,6 +220,7 @@ public final class TreeKernel
 
     /** Makes the nodes show all sequenced commits, without the pending ones. */
     void showTrunk() {
+        edits.finish();
         settled = false;
         timeline.showTrunk(timeline.end());
     }
@@ -254,7 +262,9 @@ public final class TreeKernel
     /** Keeps what is needed to undo a commit. */
     public void retain(Commit commit) {
         commit.firstOrder = commit.firstOrder == 0 ? commit.revision.order : commit.firstOrder;
-        Inverse.of(commit);
+        if (commit != edits.open) {
+            Inverse.of(commit);
+        }
         retention.retained.add(commit);
     }
 
@@ -289,12 +299,40 @@ public final class TreeKernel
 
     /** Returns whether a transaction is running. */
     public boolean editing() {
-        return edits.editor != null;
+        return edits.editor != null && edits.editor.running();
     }
 
     /** Makes edits. Returns the submitted commit, or null if they change nothing or are a part of a transaction. */
     public @Nullable Commit edit(Listener<Editor> task) {
         return edits.edit(task);
+    }
+
+    /** Returns whether the next edit can be made with {@link #join}. */
+    public boolean mayJoin() {
+        return !edits.createsNext && !showsInitial();
+    }
+
+    /** Returns whether a commit waits for {@link #close}. */
+    public boolean isOpen() {
+        return edits.open != null;
+    }
+
+    /** Adds edits of the data to the open commit. Returns that if they are its first ones. */
+    public @Nullable Commit join(Listener<Editor> task) {
+        return edits.join(task);
+    }
+
+    /** Submits the open commit. */
+    public void close() {
+        edits.close();
+    }
+
+    /**
+     * Makes several edits of a tree that take effect together or not at all. Unlike a transaction, they can share their commit with
+     * others, so they must not run code of the application that adds constraints.
+     */
+    public static void asOneEdit(SharedObject<?, ?> tree, Runnable edits) {
+        ((TreeKernel) Objects.requireNonNull(ChannelDriver.positional(tree))).host().edit(editor -> edits.run());
     }
 
     /**
@@ -489,6 +527,7 @@ public final class TreeKernel
 
     @Override
     public SummaryNode.Tree summarize() {
+        edits.finish();
         if (edits.editor != null) {
             throw new IllegalStateException("a tree cannot be summarized during a transaction");
         }
@@ -537,6 +576,7 @@ public final class TreeKernel
 
     @Override
     public List<EditPlace> places(ChannelOperation operation) {
+        edits.finish();
         return TreePlaces.of(this, (TreeOperation) operation);
     }
 
@@ -552,6 +592,7 @@ public final class TreeKernel
 
     @Override
     public @Nullable String prepareSummary(int minimumSequenceNumber) {
+        edits.finish();
         settled = false;
         pending.late.finishBefore(minimumSequenceNumber);
         timeline.minimum = Math.max(timeline.minimum, minimumSequenceNumber);
