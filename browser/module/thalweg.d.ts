@@ -680,7 +680,7 @@ export interface ReturnedItem<S extends ContainerSchema = ContainerSchema> exten
     repeat(): boolean;
     /** Deletes it from its work, which goes with its last item. */
     dismiss(): void;
-    /** Keeps `thalweg-status` from showing it, because this page does. It stays in the list, and counts as unsaved. */
+    /** Keeps `thalweg-status` from showing it, because this page does. The status can then say "Saved", but the item stays in the list. */
     takeOver(): void;
     readonly takenOver: boolean;
 }
