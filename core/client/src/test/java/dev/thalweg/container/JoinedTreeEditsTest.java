@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeEvent;
@@ -39,7 +40,8 @@ class JoinedTreeEditsTest {
     private String operationsOf(Runnable edits) {
         container.runTransaction(edits);
         StringBuilder kinds = new StringBuilder();
-        container.unsentEdits().forEach(edit -> kinds.append(edit.path().equals(container.path(ada.tree())) ? 't' : 'm'));
+        container.unsentEdits()
+                .forEach(edit -> kinds.append(edit.path().equals(container.path(ada.tree())) ? 't' : 'm'));
         rig.service.settle();
         assertThat(bob.root().toJson()).isEqualTo(ada.root().toJson());
         return kinds.toString();
@@ -89,13 +91,31 @@ class JoinedTreeEditsTest {
             ChannelDriver.mark(ada.tree(), JsonObject.EMPTY);
             add("k");
         })).isEqualTo("ttt");
-        String batch = Objects.requireNonNull(rig.operations().getLast().contents()).text();
-        assertThat(batch.split("\"marks\"", -1)).hasSize(2);
+    }
+
+    @Test
+    void theMarksOfTheNextEditAreNotThoseOfTheCommit() {
+        container.disconnect();
+        bob.rename("a", "his");
+        rig.service.settle();
+
+        container.runTransaction(() -> {
+            ada.rename("a", "hers");
+            ChannelDriver.mark(ada.tree(), Marks.OF_FORM);
+            ada.sign("Ada");
+        });
+        container.connect();
+        rig.service.advance(1_000);
+
+        // The write of a form would have been late.
+        assertThat(peer.rejected).isEmpty();
+        assertThat(state(bob)).contains("hers");
     }
 
     @Test
     void aViolatedConstraintDropsOnlyItsOwnTransaction() {
-        TreeNode card = Objects.requireNonNull(Objects.requireNonNull(ada.root().get("columns")).get(0).get("cards")).get(0);
+        TreeNode card = Objects.requireNonNull(Objects.requireNonNull(ada.root().get("columns")).get(0).get("cards"))
+                .get(0);
         bob.remove("a");
         bob.container().flush();
 

@@ -52,7 +52,8 @@ class RebuiltEditsTest {
             ada.flush();
             ada.runTransaction(() -> {
                 set(ada, "unit", "m");
-                root(ada).set("size", TreeContent.of(900));
+                // That makes three commits.
+                tree(ada).transaction(() -> root(ada).set("size", TreeContent.of(900)));
                 root(ada).get("stops").add(TreeContent.of("Inn"));
                 ada.object("note", SharedString.TYPE).insertText(0, "Short");
             });
@@ -80,7 +81,7 @@ class RebuiltEditsTest {
             });
         });
         assertThat(form()).isEqualTo(UNCHANGED);
-        assertThat(returned).hasSize(4);
+        assertThat(returned).hasSize(2).allSatisfy(edit -> assertThat(edit.places()).isNotEmpty());
     }
 
     @ParameterizedTest
@@ -111,7 +112,7 @@ class RebuiltEditsTest {
         ada.connect();
         settle();
         assertThat(form()).contains("'title':'Trip'");
-        assertThat(ada.unsentEdits()).hasSize(2);
+        assertThat(ada.unsentEdits()).singleElement().satisfies(edit -> assertThat(edit.places()).hasSize(2));
     }
 
     /* Changes the size to a string while some edits are pending, and returns those that are not made again. */

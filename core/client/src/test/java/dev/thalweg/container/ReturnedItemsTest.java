@@ -274,7 +274,9 @@ class ReturnedItemsTest {
         bob.container().connect();
         settle();
 
-        assertThat(items()).singleElement().satisfies(item -> assertThat(item.edits()).hasSize(2));
+        assertThat(items()).singleElement().satisfies(item -> assertThat(item.edits())
+                .flatExtracting(UnsentEdit::places).extracting(EditPlace::action)
+                .containsExactlyInAnyOrder("set", "remove"));
     }
 
     @Test

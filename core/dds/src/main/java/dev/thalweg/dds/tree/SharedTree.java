@@ -225,7 +225,8 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         return hasListeners();
     }
 
-    private void commit(Listener<Editor> edits, boolean joins, TreeCommit.Kind kind, @Nullable Undoable reverted, Runnable done) {
+    private void commit(Listener<Editor> edits, boolean joins, TreeCommit.Kind kind, @Nullable Undoable reverted,
+            Runnable done) {
         if (kernel.editing()) {
             kernel.edit(edits);
             return;

@@ -85,9 +85,8 @@ final class CommitEffects {
                     gone);
             reinsertions.before(found.commit, found.commit.batch);
             timeline.push(found.commit, Commit.TRUNK);
-            if (reinsertions.after(found.commit) && found.effects.countsParents()) {
+            if (reinsertions.after(found.commit) && found.effects.countsParents() && late.add(found.commit)) {
                 found.effects.strands();
-                late.add(found.commit);
             }
             if (late.contains(found.commit) || found.strands() || found.isTooDeep()) {
                 timeline.pop();
