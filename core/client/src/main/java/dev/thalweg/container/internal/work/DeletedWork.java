@@ -1,5 +1,6 @@
 package dev.thalweg.container.internal.work;
 
+import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.DataStore;
@@ -7,6 +8,7 @@ import dev.thalweg.container.internal.EncodedHandles;
 import dev.thalweg.container.internal.PendingBatch;
 import dev.thalweg.container.internal.PendingOp;
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChannelOperation;
@@ -246,8 +248,23 @@ public final class DeletedWork {
     }
 
     private void found(PendingOp.Edit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {
-        returns.deleted(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED, UnsentEdits.DELETION),
-                () -> !withdrawn.contains(edit.operation()) && missing.getAsBoolean(), before);
+        UnsentEdit unsent = UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED, UnsentEdits.DELETION);
+        // The state of a rejection no longer shows what a move has taken along.
+        returns.deleted(unsent,
+                () -> (!withdrawn.contains(edit.operation()) || addsContent(unsent)) && missing.getAsBoolean(), before);
+    }
+
+    /* An insertion that follows the removal of its element is a drag. */
+    private static boolean addsContent(UnsentEdit edit) {
+        Set<@Nullable Object> removed = new HashSet<>();
+        edit.places().forEach(place -> removed.add(place.action().equals("remove") ? place.address() : null));
+        for (EditPlace place : edit.places()) {
+            if (place.action().equals("set") || place.action().equals("insert")
+                    && (place.address() == null || !removed.contains(place.address()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private List<PendingOp.Edit> pending(Channel channel) {

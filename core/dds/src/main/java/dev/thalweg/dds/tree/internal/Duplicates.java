@@ -215,12 +215,14 @@ final class Duplicates {
         }
         later.addAll(unseen);
         later.remove("");
+        // An undo also takes away what its own commit has put beside the empty cell.
+        int newer = emptied.revision.order + (returning == null ? 0 : 1);
         Cell first = null;
         for (Cell left = end == 0 ? null : Cells.previous(empty); left != null
-                && (left.node == null || left.order >= emptied.revision.order); left = Cells.previous(left)) {
+                && (left.node == null || left.order >= newer); left = Cells.previous(left)) {
             Node node = left.node;
             // Of the cells that an element and its copies have had, the first is the latest. A newer one may hold a copy.
-            if (left.order < emptied.revision.order) {
+            if (left.order < newer) {
                 later.remove(removed(left));
             }
             if (later.contains(origins.get(left)) || (node != null
