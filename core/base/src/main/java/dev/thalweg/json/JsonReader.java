@@ -193,6 +193,17 @@ public final class JsonReader {
         return value(JsonNull.NULL);
     }
 
+    /** Reads the value at an offset, which may share names and strings with a similar one. Not API. */
+    public JsonValue valueAt(int start, JsonValue similar) throws ProtocolException {
+        offset = start;
+        return value(similar);
+    }
+
+    /** Returns the offset after what has been read. Not API. */
+    public int offset() {
+        return offset;
+    }
+
     /* The similar value has been read before, and is likely to have the same names and strings, which are then shared. */
     private JsonValue value(JsonValue similar) throws ProtocolException {
         return switch (peek()) {

@@ -168,22 +168,12 @@ public final class DataStores implements PendingOp.Owner {
     public void process(JsonValue contents, OperationContext context) throws ProtocolException {
         JsonObject outer = JsonCasts.object(contents, "component");
         String address = outer.string("address");
-        DataStore store = stores.get(address);
-        if (store == null) {
-            throw new ProtocolException(Fault.MISSING, "no data store " + address);
-        }
+        DataStore store = requireStore(address);
         JsonObject inner = outer.object("contents");
         JsonObject content = inner.object("content");
         String type = inner.string("type");
         switch (type) {
-            case "op" -> {
-                String channelId = content.string("address");
-                Channel channel = store.channel(channelId);
-                if (channel == null) {
-                    throw new ProtocolException(Fault.MISSING, "no channel /" + address + "/" + channelId);
-                }
-                channel.process(content.require("contents"), context);
-            }
+            case "op" -> channel(address, content.string("address")).process(content.require("contents"), context);
             case "attach" -> {
                 try {
                     attachChannel(store, content, context.sequenceNumber());
@@ -198,6 +188,23 @@ public final class DataStores implements PendingOp.Owner {
                         "unknown operation " + type + " on data store " + address);
             }
         }
+    }
+
+    /** Returns the channel that a received operation names. */
+    Channel channel(String storeId, String channelId) throws ProtocolException {
+        Channel channel = requireStore(storeId).channel(channelId);
+        if (channel == null) {
+            throw new ProtocolException(Fault.MISSING, "no channel /" + storeId + "/" + channelId);
+        }
+        return channel;
+    }
+
+    private DataStore requireStore(String id) throws ProtocolException {
+        DataStore store = stores.get(id);
+        if (store == null) {
+            throw new ProtocolException(Fault.MISSING, "no data store " + id);
+        }
+        return store;
     }
 
     /** Adds another client's new data store. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link Marks} of a pending edit, which all its resubmissions share. They are the last member of its envelope. */
 public final class EditMarks {
-    private static final String MEMBER = ",\"marks\":";
+    static final String MEMBER = ",\"marks\":";
 
     JsonObject value;
     /** See {@link EditIds}. Neither this nor the following is sent. */

@@ -296,6 +296,12 @@ public final class Inbound implements DeltaManager.Handler {
     }
 
     private void envelope(MessageDecoder.Envelope each, OperationContext context) throws ProtocolException {
+        if (each.contents != null) {
+            container.submissions.late.received.marks = each.marks instanceof JsonObject marks ? marks
+                    : JsonObject.EMPTY;
+            container.stores.channel(each.store, each.channel).process(each.contents, context);
+            return;
+        }
         JsonObject envelope = JsonCasts.object(each.value(), "envelope");
         String type = envelope.string("type");
         int sequenceNumber = context.sequenceNumber();

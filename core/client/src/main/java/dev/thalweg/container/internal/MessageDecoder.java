@@ -15,6 +15,7 @@ import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,13 +40,50 @@ public final class MessageDecoder {
         record Undecodable(Marks marks, ProtocolException cause) implements Content {}
     }
 
-    /**
-     * An operation of the runtime.
-     *
-     * @param value    an object with {@code type} and {@code contents}
-     * @param metadata its metadata, possibly empty
-     */
-    public record Envelope(JsonValue value, JsonObject metadata) {}
+    /** An operation of the runtime. */
+    public static final class Envelope {
+        /* The parts of an edit that EnvelopeReader has recognized. The contents are null for all other operations. */
+        final String store;
+        final String channel;
+        final @Nullable JsonValue contents;
+        final @Nullable JsonValue marks;
+        JsonObject metadata;
+        private @Nullable JsonValue value;
+
+        public Envelope(JsonValue value, JsonObject metadata) {
+            this("", "", null, null, metadata);
+            this.value = value;
+        }
+
+        Envelope(String store, String channel, @Nullable JsonValue contents, @Nullable JsonValue marks,
+                JsonObject metadata) {
+            this.store = store;
+            this.channel = channel;
+            this.contents = contents;
+            this.marks = marks;
+            this.metadata = metadata;
+        }
+
+        /** Returns an object with {@code type} and {@code contents}, unless the operation is invalid. */
+        public JsonValue value() {
+            if (value == null) {
+                JsonObject content = addressed(channel, Objects.requireNonNull(contents));
+                JsonObject envelope = JsonObject.of("type", JsonValue.of("component"), "contents",
+                        addressed(store, JsonObject.of("content", content, "type", JsonValue.of("op"))));
+                value = marks == null ? envelope : envelope.with("marks", marks);
+            }
+            return value;
+        }
+
+        /** Returns its metadata, possibly empty. */
+        public JsonObject metadata() {
+            return metadata;
+        }
+
+        private static JsonObject addressed(String address, JsonValue contents) {
+            return JsonObject.of("address", JsonValue.of(address), "contents", contents);
+        }
+    }
 
     /**
      * The batch metadata of a message.
@@ -95,10 +133,16 @@ public final class MessageDecoder {
         }
         RawJson raw = message.contents();
         JsonValue payload = raw == null ? JsonNull.NULL : raw.value();
-        JsonObject contents = JsonCasts.object(
-                payload instanceof JsonString text ? DeepContents.parse(text.value()) : payload, "contents");
         JsonObject metadata = metadata(message);
         String compression = message.compression();
+        if (payload instanceof JsonString text) {
+            List<Envelope> usual = compression == null ? EnvelopeReader.read(text.value(), false, metadata) : null;
+            if (usual != null) {
+                return new Content.Envelopes(Marks.of(metadata), usual);
+            }
+            payload = DeepContents.parse(text.value());
+        }
+        JsonObject contents = JsonCasts.object(payload, "contents");
         if (compression == null && "chunkedOp".equals(contents.optionalString("type"))) {
             JsonObject chunk = contents.object("contents");
             String whole = chunks.add(clientId, chunk);
@@ -112,7 +156,12 @@ public final class MessageDecoder {
         }
         if (compression != null || OpCompressor.packed(contents)) {
             try {
-                contents = OpCompressor.unpack(contents, compression, meter);
+                String text = OpCompressor.unpack(contents, compression, meter);
+                List<Envelope> usual = EnvelopeReader.read(text, true, metadata);
+                if (usual != null) {
+                    return new Content.Envelopes(Marks.of(metadata), usual);
+                }
+                contents = OpCompressor.envelope(text);
             } catch (ProtocolException e) {
                 return new Content.Undecodable(Marks.of(metadata), e);
             }
@@ -126,16 +175,17 @@ public final class MessageDecoder {
     private static List<Envelope> group(JsonArray members) {
         List<Envelope> envelopes = new ArrayList<>(members.size());
         for (JsonValue member : members.values()) {
-            // An invalid member must not affect the others, so it is validated later.
-            if (member instanceof JsonObject object && object.get("contents") != null) {
-                JsonValue contents = object.get("contents");
-                envelopes.add(new Envelope(contents == null ? member : contents,
-                        object.get("metadata") instanceof JsonObject metadata ? metadata : JsonObject.EMPTY));
-            } else {
-                envelopes.add(new Envelope(member, JsonObject.EMPTY));
-            }
+            envelopes.add(member(member));
         }
         return envelopes;
+    }
+
+    /** Returns the operation in a member of a group. An invalid one must not affect the others, so it is validated later. */
+    static Envelope member(JsonValue member) {
+        JsonObject object = member instanceof JsonObject json ? json : JsonObject.EMPTY;
+        JsonValue contents = object.get("contents");
+        return contents == null ? new Envelope(member, JsonObject.EMPTY) : new Envelope(contents,
+                object.get("metadata") instanceof JsonObject metadata ? metadata : JsonObject.EMPTY);
     }
 
     private static JsonObject metadata(SequencedMessage message) {

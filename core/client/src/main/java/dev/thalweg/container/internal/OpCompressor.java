@@ -92,11 +92,11 @@ public final class OpCompressor {
     }
 
     /**
-     * Returns the envelope in compressed contents.
+     * Returns the text in compressed contents.
      *
      * @throws ProtocolException if the contents are invalid or use another algorithm
      */
-    static JsonObject unpack(JsonObject contents, @Nullable String compression, @Nullable Meter meter)
+    static String unpack(JsonObject contents, @Nullable String compression, @Nullable Meter meter)
             throws ProtocolException {
         if (compression != null && !compression.equals(LZ4)) {
             throw new ProtocolException(Fault.OPAQUE, "compression must be " + LZ4 + ", was " + compression);
@@ -107,7 +107,15 @@ public final class OpCompressor {
         } catch (IllegalArgumentException e) {
             throw new ProtocolException(PACKED + " must be base64: " + e.getMessage());
         }
-        String text = meter == null ? Utf8.decode(Lz4Frame.decode(frame, MAX_UNPACKED)) : meter.unpack(frame);
+        return meter == null ? Utf8.decode(Lz4Frame.decode(frame, MAX_UNPACKED)) : meter.unpack(frame);
+    }
+
+    /**
+     * Returns the envelope in such a text.
+     *
+     * @throws ProtocolException if the text is invalid
+     */
+    static JsonObject envelope(String text) throws ProtocolException {
         JsonArray batch = JsonCasts.array(DeepContents.parse(text), PACKED);
         if (batch.size() != 1) {
             // Before grouping existed, the first message of a batch contained the contents of all. Fluid's 2.x clients

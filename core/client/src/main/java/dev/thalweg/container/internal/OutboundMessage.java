@@ -26,6 +26,11 @@ public record OutboundMessage(
     /** The size of a member of a group without its contents and metadata: <code>{"contents":},</code>. */
     static final int GROUP_MEMBER = 14;
 
+    /* The texts before the members of a group, before the envelope in a member, and before its metadata. */
+    static final String GROUP = "{\"type\":\"groupedBatch\",\"contents\":[";
+    static final String MEMBER = "{\"contents\":";
+    static final String METADATA = ",\"metadata\":";
+
     /**
      * The messages of a batch.
      *
@@ -123,18 +128,16 @@ public record OutboundMessage(
     }
 
     private static String group(List<PendingOp> operations, @Nullable String batchId) {
-        JsonWriter writer = new JsonWriter();
-        writer.beginObject().name("type").string("groupedBatch").name("contents").beginArray();
+        StringBuilder group = new StringBuilder(GROUP);
         for (int i = 0; i < operations.size(); i++) {
-            writer.beginObject().name("contents").raw(new RawJson(operations.get(i).text()));
+            group.append(i == 0 ? MEMBER : "}," + MEMBER).append(operations.get(i).text());
             RawJson metadata = metadata(mark(i, operations.size()), i == 0 ? batchId : null, 1, -1,
                     operations.get(i).metadata(), null);
             if (metadata != null) {
-                writer.name("metadata").raw(metadata);
+                group.append(METADATA).append(metadata.text());
             }
-            writer.endObject();
         }
-        return writer.endArray().endObject().toString();
+        return group.append(operations.isEmpty() ? "]}" : "}]}").toString();
     }
 
     /* The first operation of a batch is marked with true and the last one with false. */
