@@ -47,8 +47,8 @@ public final class Utf8 {
 
     /** Returns the length of the encoded text in bytes. */
     public static int length(String text) {
-        int length = 0;
-        for (int i = 0; i < text.length(); i++) {
+        int length = Ascii.end(text);
+        for (int i = length; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c < 0x80) {
                 length++;

@@ -31,6 +31,15 @@ public final class Ascii {
         return true;
     }
 
+    /** Returns the index of the first character that is not ASCII, or the length of the text. */
+    public static int end(String text) {
+        int at = 0;
+        while (at < text.length() && text.charAt(at) < 0x80) {
+            at++;
+        }
+        return at;
+    }
+
     /** Returns the decoded text, or null if a byte is not ASCII. */
     public static @Nullable String decode(byte[] bytes, int from, int count) {
         int all = 0;

@@ -40,6 +40,21 @@ public final class Ascii {
         return true;
     }
 
+    /** Returns the index of the first character that is not ASCII, or the length of the text. */
+    public static int end(String text) {
+        if (text.length() >= LONG && !isWebAssembly()) {
+            return search(text);
+        }
+        int at = 0;
+        while (at < text.length() && text.charAt(at) < 0x80) {
+            at++;
+        }
+        return at;
+    }
+
+    @JSBody(params = "text", script = "var at = text.search(/[^\\x00-\\x7f]/); return at < 0 ? text.length : at;")
+    private static native int search(String text);
+
     /** Decodes bytes, or returns null if they are not all ASCII. */
     public static @Nullable String decode(byte[] bytes, int from, int count) {
         if (!isWebAssembly()) {
