@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  *
  * Three structures represent the list, so that no operation has to scan it:
  *
- * - `keys` has the lifetimes and deletions of each key, in order.
+ * - `keys` links the sets and deletions of each key, in order. Consecutive sets share their lifetime.
  * - Spans are the parts between clears. A closed span ends with a clear, and the open span receives new entries. An
  *   entry comes after every pending clear if and only if it is in the open span.
  * - Each span links its lifetimes in the order of their first set, so that a lifetime can be removed from the middle. A
  *   lifetime that is followed by a deletion stays in the span and is skipped by visits.
  *
- * Operations are acknowledged oldest first and rolled back newest first, so the first or last entry of a key is always
+ * Operations are acknowledged oldest first and rolled back newest first, so the first or last write of a key is always
  * the affected one. Operations are compared by identity to verify this.
  */
 final class PendingChanges {
@@ -62,50 +62,59 @@ final class PendingChanges {
         }
     }
 
-    /** A pending lifetime or deletion. */
-    private abstract static sealed class Entry {
+    /** A pending set or deletion. */
+    private static final class Write {
+        final KeyedOperation operation;
         final Span span;
+        /* Both are null for a deletion. */
+        final @Nullable Lifetime lifetime;
+        final @Nullable JsonValue value;
+        @Nullable
+        Write older;
+        @Nullable
+        Write newer;
 
-        Entry(Span span) {
-            this.span = span;
-        }
-    }
-
-    private static final class Deletion extends Entry {
-        final KeyedOperation.Delete operation;
-
-        Deletion(Span span, KeyedOperation.Delete operation) {
-            super(span);
+        Write(KeyedOperation operation, Span span, @Nullable Lifetime lifetime, @Nullable JsonValue value) {
             this.operation = operation;
+            this.span = span;
+            this.lifetime = lifetime;
+            this.value = value;
         }
     }
 
-    private static final class Lifetime extends Entry {
+    private static final class Lifetime {
         final PendingKey key;
-        final ArrayDeque<KeyedOperation.Set> sets = new ArrayDeque<>(2);
         @Nullable
         Lifetime previous;
         @Nullable
         Lifetime next;
 
-        Lifetime(Span span, PendingKey key) {
-            super(span);
+        Lifetime(PendingKey key) {
             this.key = key;
-        }
-
-        JsonValue value() {
-            return sets.getLast().value();
         }
     }
 
-    /** The pending entries of one key. There is at least one. */
+    /** The pending writes of one key. There is at least one. */
     private static final class PendingKey {
         final String name;
-        final ArrayDeque<Entry> entries = new ArrayDeque<>(2);
+        @Nullable
+        Write oldest;
+        @Nullable
+        Write newest;
         int deletions;
 
         PendingKey(String name) {
             this.name = name;
+        }
+
+        void append(Write write) {
+            write.older = newest;
+            if (newest == null) {
+                oldest = write;
+            } else {
+                newest.newer = write;
+            }
+            newest = write;
         }
     }
 
@@ -148,11 +157,9 @@ final class PendingChanges {
     @Nullable
     JsonValue read(String key, @Nullable JsonValue sequenced) {
         PendingKey pending = keys.get(key);
-        if (pending != null) {
-            Entry last = pending.entries.getLast();
-            if (last.span == openSpan) {
-                return last instanceof Lifetime lifetime ? lifetime.value() : null;
-            }
+        Write last = pending == null ? null : pending.newest;
+        if (last != null && last.span == openSpan) {
+            return last.value;
         }
         return clearing() ? null : sequenced;
     }
@@ -160,8 +167,9 @@ final class PendingChanges {
     /** Visits the visible lifetimes in the order of their first sets. */
     void visit(KeyedValues.Visitor visitor) {
         for (Lifetime lifetime = openSpan.first; lifetime != null; lifetime = lifetime.next) {
-            if (lifetime.key.entries.getLast() == lifetime) {
-                visitor.visit(lifetime.key.name, lifetime.value());
+            Write last = lifetime.key.newest;
+            if (last != null && last.value != null && last.lifetime == lifetime) {
+                visitor.visit(lifetime.key.name, last.value);
             }
         }
     }
@@ -182,20 +190,17 @@ final class PendingChanges {
 
     void add(KeyedOperation.Set operation) {
         PendingKey key = key(operation.key());
-        Entry last = key.entries.peekLast();
-        if (last instanceof Lifetime lifetime && last.span == openSpan) {
-            lifetime.sets.addLast(operation);
-            return;
+        Lifetime lifetime = key.newest != null && key.newest.span == openSpan ? key.newest.lifetime : null;
+        if (lifetime == null) {
+            lifetime = new Lifetime(key);
+            openSpan.append(lifetime);
         }
-        Lifetime lifetime = new Lifetime(openSpan, key);
-        lifetime.sets.addLast(operation);
-        key.entries.addLast(lifetime);
-        openSpan.append(lifetime);
+        key.append(new Write(operation, openSpan, lifetime, operation.value()));
     }
 
     void add(KeyedOperation.Delete operation) {
         PendingKey key = key(operation.key());
-        key.entries.addLast(new Deletion(openSpan, operation));
+        key.append(new Write(operation, openSpan, null, null));
         key.deletions++;
     }
 
@@ -206,24 +211,11 @@ final class PendingChanges {
     }
 
     void acknowledge(KeyedOperation.Set operation) {
-        PendingKey key = requireKey(operation.key(), operation);
-        if (!(key.entries.peekFirst() instanceof Lifetime lifetime) || lifetime.sets.peekFirst() != operation) {
-            throw unexpected(operation);
-        }
-        lifetime.sets.removeFirst();
-        if (lifetime.sets.isEmpty()) {
-            key.entries.removeFirst();
-            removed(lifetime);
-        }
+        remove(operation.key(), operation, true);
     }
 
     void acknowledge(KeyedOperation.Delete operation) {
-        PendingKey key = requireKey(operation.key(), operation);
-        if (!(key.entries.peekFirst() instanceof Deletion deletion) || deletion.operation != operation) {
-            throw unexpected(operation);
-        }
-        key.entries.removeFirst();
-        removed(key);
+        remove(operation.key(), operation, true);
     }
 
     void acknowledge(KeyedOperation.Clear operation) {
@@ -235,24 +227,11 @@ final class PendingChanges {
     }
 
     void rollback(KeyedOperation.Set operation) {
-        PendingKey key = requireKey(operation.key(), operation);
-        if (!(key.entries.peekLast() instanceof Lifetime lifetime) || lifetime.sets.peekLast() != operation) {
-            throw unexpected(operation);
-        }
-        lifetime.sets.removeLast();
-        if (lifetime.sets.isEmpty()) {
-            key.entries.removeLast();
-            removed(lifetime);
-        }
+        remove(operation.key(), operation, false);
     }
 
     void rollback(KeyedOperation.Delete operation) {
-        PendingKey key = requireKey(operation.key(), operation);
-        if (!(key.entries.peekLast() instanceof Deletion deletion) || deletion.operation != operation) {
-            throw unexpected(operation);
-        }
-        key.entries.removeLast();
-        removed(key);
+        remove(operation.key(), operation, false);
     }
 
     void rollback(KeyedOperation.Clear operation) {
@@ -273,39 +252,44 @@ final class PendingChanges {
     int check() {
         int sets = 0;
         int deletions = 0;
-        int lifetimes = 0;
+        Map<Lifetime, Span> lifetimes = new HashMap<>();
         for (PendingKey key : keys.values()) {
-            require(!key.entries.isEmpty(), "no entries for key", key.name);
+            require(key.oldest != null, "no writes for key", key.name);
             int deletionsOfKey = 0;
-            for (Entry entry : key.entries) {
-                require(entry.span == openSpan || closed.contains(entry.span), "an entry is in an unknown span: key",
+            Write before = null;
+            for (Write write = key.oldest; write != null; write = write.newer) {
+                require(write.span == openSpan || closed.contains(write.span), "a write is in an unknown span: key",
                         key.name);
-                if (entry instanceof Lifetime lifetime) {
-                    require(!lifetime.sets.isEmpty(), "empty lifetime: key", key.name);
-                    sets += lifetime.sets.size();
-                    lifetimes++;
-                } else {
+                require(write.older == before, "broken link of writes: key", key.name);
+                if (write.lifetime == null) {
                     deletionsOfKey++;
+                } else {
+                    sets++;
+                    if (before == null || before.lifetime != write.lifetime) {
+                        require(lifetimes.put(write.lifetime, write.span) == null, "split lifetime: key", key.name);
+                    }
                 }
+                before = write;
             }
+            require(key.newest == before, "wrong newest write: key", key.name);
             require(deletionsOfKey == key.deletions, "wrong number of deletions: key", key.name);
             deletions += deletionsOfKey;
         }
-        int linked = linked(openSpan);
+        int linked = linked(openSpan, lifetimes);
         for (Span span : closed) {
             require(span.end != null, "closed span without", "a clear");
-            linked += linked(span);
+            linked += linked(span, lifetimes);
         }
-        require(linked == lifetimes, "spans and keys have different numbers of lifetimes:",
-                linked + " and " + lifetimes);
+        require(linked == lifetimes.size(), "spans and keys have different numbers of lifetimes:",
+                linked + " and " + lifetimes.size());
         return sets + deletions + closed.size();
     }
 
-    private static int linked(Span span) {
+    private static int linked(Span span, Map<Lifetime, Span> spans) {
         int linked = 0;
         Lifetime before = null;
         for (Lifetime lifetime = span.first; lifetime != null; lifetime = lifetime.next) {
-            require(lifetime.previous == before && lifetime.span == span, "broken link: key", lifetime.key.name);
+            require(lifetime.previous == before && spans.get(lifetime) == span, "broken link: key", lifetime.key.name);
             before = lifetime;
             linked++;
         }
@@ -328,27 +312,27 @@ final class PendingChanges {
         return key;
     }
 
-    private PendingKey requireKey(String name, KeyedOperation operation) {
+    /* Removes the oldest or the newest write of a key, and its lifetime if that has no other set. */
+    private void remove(String name, KeyedOperation operation, boolean oldest) {
         PendingKey key = keys.get(name);
-        if (key == null) {
+        Write write = key == null ? null : oldest ? key.oldest : key.newest;
+        if (key == null || write == null || write.operation != operation) {
             throw unexpected(operation);
         }
-        return key;
-    }
-
-    private void removed(Lifetime lifetime) {
-        lifetime.span.unlink(lifetime);
-        forgetIfEmpty(lifetime.key);
-    }
-
-    private void removed(PendingKey key) {
-        key.deletions--;
-        forgetIfEmpty(key);
-    }
-
-    private void forgetIfEmpty(PendingKey key) {
-        if (key.entries.isEmpty()) {
-            keys.remove(key.name);
+        Write neighbour = oldest ? write.newer : write.older;
+        if (neighbour == null) {
+            keys.remove(name);
+        } else if (oldest) {
+            neighbour.older = null;
+            key.oldest = neighbour;
+        } else {
+            neighbour.newer = null;
+            key.newest = neighbour;
+        }
+        if (write.lifetime == null) {
+            key.deletions--;
+        } else if (neighbour == null || neighbour.lifetime != write.lifetime) {
+            write.span.unlink(write.lifetime);
         }
     }
 
