@@ -18,7 +18,7 @@ public final class OptimisticState<S extends Lattice<S>> {
      * A join cannot be undone, so each pending delta remembers the visible state before it. A rollback restores that
      * state if nothing else has been joined since then (`version` is unchanged), as in a failed batch. Otherwise the
      * visible state is computed again. An acknowledgement does not change the visible state, and so not `version`
-     * either.
+     * either. With an unchanged version, the state before the oldest pending delta is also the sequenced state.
      */
     private final ArrayDeque<Pending<S>> pending = new ArrayDeque<>();
     private S sequenced;
@@ -85,7 +85,8 @@ public final class OptimisticState<S extends Lattice<S>> {
             seen = seen.join(delta);
             version++;
         }
-        sequenced = pending.isEmpty() ? seen : sequenced.join(delta);
+        Pending<S> next = pending.peekFirst();
+        sequenced = next == null ? seen : next.version == version ? next.before : sequenced.join(delta);
     }
 
     /**
