@@ -385,6 +385,9 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
      * one of them throws.
      */
     protected final void tell(List<E> events) {
+        if (events.isEmpty()) {
+            return;
+        }
         // The edits of listeners have other reasons.
         JsonObject outer = marks;
         marks = JsonObject.EMPTY;

@@ -30,7 +30,9 @@ public final class Listeners<E> {
 
     /** Notifies all listeners of an event. */
     public void tell(E event) {
-        ThrowableCollector.forEach(listeners, listener -> listener.on(event));
+        if (!listeners.isEmpty()) {
+            ThrowableCollector.forEach(listeners, listener -> listener.on(event));
+        }
     }
 
     private void remove(Listener<? super E> listener) {
