@@ -23,16 +23,19 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
      * empty, so the table is null until the first entry.
      */
     private Entry<K, V>[] table;
-    private final Entry<K, V> ends = new Entry<>(null, null);
+    private final Entry<K, V> ends = new Entry<>(null, null, 0);
     private int size;
 
     private static final class Entry<K, V> extends SimpleEntry<K, V> {
+        /* Spares a search the other keys of its slot, and a larger table all of them. */
+        private final int code;
         private @Nullable Entry<K, V> nextInSlot;
         private Entry<K, V> before = this;
         private Entry<K, V> after = this;
 
-        Entry(K key, V value) {
+        Entry(K key, V value, int code) {
             super(key, value);
+            this.code = code;
         }
     }
 
@@ -55,21 +58,24 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
         return (Entry<K, V>[]) new Entry<?, ?>[length];
     }
 
-    private int slot(@Nullable Object key) {
-        int code = Objects.hashCode(key);
+    private int slot(int code) {
         return (code ^ code >>> 16) & table.length - 1;
     }
 
     private @Nullable Entry<K, V> find(@Nullable Object key) {
-        Entry<K, V> entry = size == 0 ? null : table[slot(key)];
-        while (entry != null && !Objects.equals(entry.getKey(), key)) {
+        return size == 0 ? null : find(key, Objects.hashCode(key));
+    }
+
+    private @Nullable Entry<K, V> find(@Nullable Object key, int code) {
+        Entry<K, V> entry = table[slot(code)];
+        while (entry != null && (entry.code != code || !Objects.equals(entry.getKey(), key))) {
             entry = entry.nextInSlot;
         }
         return entry;
     }
 
     private void link(Entry<K, V> entry) {
-        int slot = slot(entry.getKey());
+        int slot = slot(entry.code);
         entry.nextInSlot = table[slot];
         table[slot] = entry;
     }
@@ -92,12 +98,13 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
 
     @Override
     public @Nullable V put(K key, V value) {
-        Entry<K, V> entry = find(key);
-        if (entry != null) {
-            return entry.setValue(value);
-        }
         if (table == null) {
             table = table(8);
+        }
+        int code = Objects.hashCode(key);
+        Entry<K, V> entry = find(key, code);
+        if (entry != null) {
+            return entry.setValue(value);
         }
         if (size++ == table.length) {
             table = table(2 * table.length);
@@ -105,7 +112,7 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
                 link(each);
             }
         }
-        entry = new Entry<>(key, value);
+        entry = new Entry<>(key, value, code);
         link(entry);
         entry.after = ends;
         entry.before = ends.before;
@@ -123,7 +130,7 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
         size--;
         gone.before.after = gone.after;
         gone.after.before = gone.before;
-        int slot = slot(key);
+        int slot = slot(gone.code);
         Entry<K, V> entry = table[slot];
         if (entry == gone) {
             table[slot] = gone.nextInSlot;
