@@ -61,8 +61,7 @@ public abstract sealed class Causal<S extends Causal<S>> implements Lattice<S>, 
     /** Returns {@code {"context":{…},"entries":{…}}} with sorted keys and replicas. */
     @Override
     public final JsonObject toJson() {
-        return JsonObject.builder().put("context", context.toJson())
-                .put("entries", store == null ? JsonObject.EMPTY : store.toJson()).build();
+        return JsonObject.of("context", context.toJson(), "entries", store == null ? JsonObject.EMPTY : store.toJson());
     }
 
     /**

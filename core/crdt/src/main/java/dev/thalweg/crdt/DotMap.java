@@ -207,6 +207,10 @@ final class DotMap extends DotStore {
 
     @Override
     void collect(List<Dot> dots) {
+        if (entries.size() == 1) {
+            entries.valueAt(0).collect(dots);
+            return;
+        }
         for (PersistentMap.Entry<Dot, String> node : owners()) {
             dots.add(node.key);
         }
@@ -240,6 +244,10 @@ final class DotMap extends DotStore {
             DotStore store = stores.read(keys.value(i), what);
             if (store == null || store.isEmpty()) {
                 throw new ProtocolException(what + " has an empty entry");
+            }
+            if (keys.size() == 1) {
+                // No store has a dot twice.
+                return of(keys.name(0), store);
             }
             for (Dot dot : dots(store)) {
                 if (owners.has(dot)) {

@@ -58,8 +58,8 @@ final class HiddenStore<V extends Lattice<V>> extends DotStore {
     /** Returns {@code {"dots":{…},"value":…}}, without {@code value} if it is null. */
     @Override
     JsonObject toJson() {
-        JsonObject.Builder entry = JsonObject.builder().put("dots", dots.toJson());
-        return entry.putIfPresent("value", value == null ? null : value.toJson()).build();
+        return value == null ? JsonObject.of("dots", dots.toJson())
+                : JsonObject.of("dots", dots.toJson(), "value", value.toJson());
     }
 
     static <V extends Lattice<V>> HiddenStore<V> read(JsonValue json, Lattice.Reader<V> reader, String what)

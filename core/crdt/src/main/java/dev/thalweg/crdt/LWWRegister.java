@@ -57,7 +57,7 @@ public final class LWWRegister implements Lattice<LWWRegister> {
     /** Returns {@code {"stamp":[…],"value":…}}. The members of the value keep their order. */
     @Override
     public JsonObject toJson() {
-        return JsonObject.builder().put("stamp", stamp.toJson()).put("value", value).build();
+        return JsonObject.of("stamp", stamp.toJson(), "value", value);
     }
 
     /**

@@ -120,7 +120,7 @@ final class PersistentMap<K extends Comparable<? super K>, V> implements Iterabl
     }
 
     PersistentMap<K, V> with(K key, V value) {
-        return change(key, before -> value);
+        return isEmpty() ? of(key, value) : change(key, before -> value);
     }
 
     PersistentMap<K, V> without(K key) {
@@ -217,12 +217,14 @@ final class PersistentMap<K extends Comparable<? super K>, V> implements Iterabl
     /** Returns the entries in the natural order of their keys. Strings are sorted by UTF-16 code unit. */
     List<Entry<K, V>> sorted() {
         List<Entry<K, V>> sorted = new ArrayList<>(size);
+        if (size == 1) {
+            sorted.add(new Entry<>(key(0), value(0)));
+            return sorted;
+        }
         for (Entry<K, V> entry : this) {
             sorted.add(entry);
         }
-        if (size > 1) {
-            sorted.sort((one, other) -> one.key.compareTo(other.key));
-        }
+        sorted.sort((one, other) -> one.key.compareTo(other.key));
         return sorted;
     }
 
@@ -454,7 +456,8 @@ final class PersistentMap<K extends Comparable<? super K>, V> implements Iterabl
         int width = codes.length + room - gone;
         int[] numbers = Arrays.copyOf(codes, width);
         System.arraycopy(codes, after, numbers, place + room, codes.length - after);
-        Object[] changed = Arrays.copyOf(slots, stride * width);
+        Object[] changed = new Object[stride * width];
+        System.arraycopy(slots, 0, changed, 0, stride * place);
         System.arraycopy(slots, stride * after, changed, stride * (place + room), slots.length - stride * after);
         return new PersistentMap<>(numbers, changed, height, total);
     }

@@ -164,10 +164,17 @@ final class Ranges {
     /** {@code [<first>,<last>,<first>,<last>,…]}. */
     JsonArray toJson() {
         List<JsonValue> numbers = new ArrayList<>(2 * count);
-        for (int bound : bounds()) {
-            numbers.add(new JsonNumber(bound));
-        }
+        addBounds(this, numbers);
         return new JsonArray(numbers);
+    }
+
+    private static void addBounds(@Nullable Ranges tree, List<JsonValue> numbers) {
+        if (tree != null) {
+            addBounds(tree.lower, numbers);
+            numbers.add(new JsonNumber(tree.first));
+            numbers.add(new JsonNumber(tree.last));
+            addBounds(tree.higher, numbers);
+        }
     }
 
     static Ranges read(JsonValue json, String what) throws ProtocolException {
