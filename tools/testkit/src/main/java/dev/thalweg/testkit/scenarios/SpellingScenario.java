@@ -46,7 +46,9 @@ final class SpellingScenario {
             results.add(new JsonString(Base64.encode(Base64.decodeForUrl(Base64.encodeForUrl(bytes)))));
             results.add(new JsonString(decoded(text(rng, 9))));
             results.add(new JsonString(read(quoted(rng))));
-            byte[] utf8 = Utf8.encode(longText(rng));
+            String original = longText(rng);
+            byte[] utf8 = Utf8.encode(original);
+            results.add(JsonValue.of(Utf8.length(original)));
             results.add(new JsonString(Utf8.decode(utf8)));
             utf8[rng.below(utf8.length)] ^= (byte) (1 << rng.below(8));
             results.add(new JsonString(String.valueOf(Utf8.decodeStrictly(utf8))));
