@@ -35,7 +35,6 @@ import java.util.stream.Collectors;
  */
 final class Shrink {
     private static final String EXPORTS = "export {";
-    private static final String EXPORTED = ";export{";
     /* The names of Java's methods begin with a dollar sign. */
     private static final Pattern FOREIGN_CALL = Pattern.compile("\\.(?!call\\(|apply\\()([A-Za-z_]\\w*)\\(");
     /** The function that receives the exported values in the last statement. */
@@ -104,11 +103,13 @@ final class Shrink {
             throw new IllegalArgumentException(name + " exports nothing");
         }
         List<String> inside = new ArrayList<>();
+        List<String> variables = new ArrayList<>();
         List<String> outside = new ArrayList<>();
         for (String export : text.substring(exports + EXPORTS.length(), end).split(",", -1)) {
             String[] names = export.trim().split(" as ", -1);
             inside.add(names[0]);
-            outside.add(names[names.length - 1]);
+            variables.add("export$" + variables.size());
+            outside.add(variables.getLast() + " as " + names[names.length - 1]);
         }
         // Closure would rename exported values; it keeps the arguments of a call.
         String script = text.substring(0, exports) + resource("classes.js") + resource("runtime.js") + KEEP + "(["
@@ -135,7 +136,8 @@ final class Shrink {
             run(GlobalNames.class, () -> GlobalNames.rewrite(Trees.last(root)));
         }
         run(Catches.class, () -> Catches.rewrite(Trees.last(root)));
-        return exported(compiler.toSource(), outside);
+        run(Enclosure.class, () -> Enclosure.rewrite(Trees.last(Trees.last(root)), variables));
+        return compiler.toSource() + "export{" + String.join(",", outside) + "};";
     }
 
     /*
@@ -200,19 +202,6 @@ final class Shrink {
 
     private void run(Class<?> pass, Runnable rewrite) {
         observer.around(pass, Trees.last(compiler.getRoot()), rewrite);
-    }
-
-    private static String exported(String script, List<String> names) {
-        int call = script.lastIndexOf(KEEP + "([");
-        int end = script.lastIndexOf("])");
-        List<String> variables = new ArrayList<>();
-        List<String> exports = new ArrayList<>();
-        for (int i = 0; i < names.size(); i++) {
-            variables.add("export$" + i);
-            exports.add("export$" + i + " as " + names.get(i));
-        }
-        return script.substring(0, call) + "const[" + String.join(",", variables) + "]="
-                + script.substring(call + KEEP.length() + 1, end + 1) + EXPORTED + String.join(",", exports) + "};";
     }
 
     private static String resource(String name) {

@@ -9,11 +9,21 @@ function $$classes(parent, interfaces, rows, modifiers = 0) {
       meta.superinterfaces = interfaces;
       meta.modifiers = modifiers;
       type = row;
+      $rt_allClasses.push(type);
       type.prototype = parent ? Object.create(parent.prototype) : {};
       type.prototype.constructor = type;
     } else {
       Object.assign(type.prototype, row);
     }
+  }
+}
+// A full collection frees the hidden classes that have no object, such as those of iterators, and V8 then discards all code
+// that it has optimized for them. One empty object of each class prevents that. Creating them would delay the start of
+// every page, so $rt_str calls this later. The count is undefined until here, so the string constants are not counted.
+var $$stringsUntilShapes = 5_000;
+function $$keepShapes() {
+  for (let type of $rt_allClasses) {
+    type[$rt_meta].sample = new type();
   }
 }
 function $$names(rows) {

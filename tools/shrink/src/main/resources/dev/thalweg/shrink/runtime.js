@@ -30,6 +30,18 @@ const $$instead = {
     let text = new TextDecoder("utf-16le", { ignoreBOM: true }).decode(letters);
     return text.includes("\ufffd") ? letters.reduce((all, letter) => all + String.fromCharCode(letter), "") : text;
   },
+  // Edits of all kinds pass here, so the number of calls shows whether the program has much work.
+  $rt_str: text => {
+    if ($$stringsUntilShapes && !--$$stringsUntilShapes) {
+      $$keepShapes();
+    }
+    if (text === null) {
+      return null;
+    }
+    let string = new jl_String();
+    string.$nativeString = text;
+    return string;
+  },
   // Most arrays are small, and calling `fill` takes longer than filling them.
   $rt_createArray: (cls, size) => {
     let data = new Array(size);

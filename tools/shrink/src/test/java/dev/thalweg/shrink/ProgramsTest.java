@@ -135,6 +135,24 @@ class ProgramsTest {
         assertThat(run("small.mjs", "console.log(tides.lookUp(1000));").lines()).containsExactly(Tides.lookUp(1000));
     }
 
+    @Test
+    void theProgramIsInOneFunctionAndExportsTheSameNames() throws Exception {
+        assertThat(RESULTS.get(Enclosure.class)).matches("(?s)var [\\w$,]+;\\s*\\(function\\(\\)\\{.*}\\)\\(\\);?\\s*");
+        String names = "console.log(Object.keys(tides).join());";
+        assertThat(run("small.mjs", names)).contains("report").isEqualTo(run("plain.mjs", names));
+    }
+
+    @Test
+    void onlyABusyProgramKeepsOneObjectOfEachClass() throws Exception {
+        assertThat(run("small.mjs", """
+                import { queryObjects } from "node:v8";
+                process.removeAllListeners("warning");
+                for (const count of [100, 10_000, 10_000]) {
+                    for (let i = 0; i < count; i++) tides.describe("ebb");
+                    console.log(queryObjects(tides.reading("flood").constructor));
+                }""").lines()).containsExactly("0", "1", "1");
+    }
+
     /* A known failure of Initializers. This test fails once it is fixed. */
     @Test
     void anInitializerReadsAMutableStaticFieldTooEarly() throws Exception {

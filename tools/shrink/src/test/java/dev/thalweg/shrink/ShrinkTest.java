@@ -13,6 +13,7 @@ class ShrinkTest {
             "use strict";
             let $rt_meta = Symbol("meta"),
             $rt_packageData = ["java.lang."],
+            $rt_allClasses = [],
             $rt_newClassMetadata = () => { return { name : null, modifiers : 0 }; },
             $rt_wrapFunction0 = f => function() { return f(this); },
             $rt_metadata = data => {
@@ -486,7 +487,7 @@ class ShrinkTest {
                 };
                 export { main };
                 """);
-        assertThat(small).containsPattern("=new \\w\\(\"nothing\"\\);const").contains("performance.now()")
+        assertThat(small).containsPattern("=new \\w\\(\"nothing\"\\);\\[export").contains("performance.now()")
                 .containsPattern("a=>\\{a\\(\\w\\),\\w\\(\\),a\\(\\w\\)\\}");
     }
 

@@ -119,6 +119,11 @@ public final class Tides {
     }
 
     @JSExport
+    public static Object reading(String kind) {
+        return read(kind, 1);
+    }
+
+    @JSExport
     public static int callsBeforeFirstUse() {
         return FirstUse.CALLS;
     }
