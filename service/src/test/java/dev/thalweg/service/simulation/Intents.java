@@ -58,7 +58,11 @@ final class Intents {
 
     /** Returns what the operations of others have touched after a sequence number, as far as the page has them. */
     Set<String> concurrent(int after) {
-        return oracle.touched(after, tab.container.sequenceNumber(),
+        return concurrent(after, tab.container.sequenceNumber());
+    }
+
+    private Set<String> concurrent(int after, int last) {
+        return oracle.touched(after, last,
                 (number, author) -> author.tab() != tab || tab.device != null && !acknowledged.contains(number));
     }
 
@@ -164,7 +168,10 @@ final class Intents {
     /** Checks that another page has edited after the oldest change that this one may send. */
     void requireMissedEdit(String reason) {
         int seen = sendable().stream().mapToInt(change -> change.seen).min().orElse(tab.container.sequenceNumber());
-        oracle.require(!concurrent(seen).isEmpty(), Invariant.PERMITTED_IS_ACCEPTED,
+        // A page that loads the document again sends its edits from a container that has the later operations.
+        int last = ContainerRuntime.of(tab.container).connection.outdated ? Integer.MAX_VALUE
+                : tab.container.sequenceNumber();
+        oracle.require(!concurrent(seen, last).isEmpty(), Invariant.PERMITTED_IS_ACCEPTED,
                 () -> "an edit of " + tab + " has missed nothing, but was returned: " + reason);
     }
 
