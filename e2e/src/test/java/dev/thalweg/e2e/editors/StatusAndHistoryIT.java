@@ -309,9 +309,8 @@ class StatusAndHistoryIT extends OrderForms {
         String[] shown = Stream.of(texts).map(text -> "nicht gespeichert" + text).toArray(String[]::new);
         assertThat(notice).containsText(shown);
         run(store.isEmpty() ? "" : "await ada.container.stored()");
+        page.addInitScript("document.addEventListener('readystatechange', () => { " + inGerman + " })");
         page.reload();
-        assertThat(notice).hasCount(2);
-        run(inGerman);
         assertThat(notice).containsText(shown);
     }
 

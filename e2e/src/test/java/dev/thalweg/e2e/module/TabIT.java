@@ -106,6 +106,25 @@ class TabIT {
     }
 
     @Test
+    void aPageWithOnlyItsOwnTokenDoesNotTakeAnotherDocumentForDeleted() {
+        page.evaluate("type('Fog')");
+        visit("", "");
+
+        page.evaluate("""
+                async () => {
+                    const { tokenProvider, ...rest } = options("ada");
+                    const fetchToken = (request) => tokenProvider.fetchToken({ ...request, documentId: "second" });
+                    const client = new thalweg.ThalwegClient({ ...rest, tokenProvider: { fetchToken } });
+                    document.querySelector("thalweg-status").container = await client.open("second");
+                }""");
+
+        assertThat(status()).containsText("Open the document to send it.Fog");
+        visit("first", "ada");
+        awaitSaved();
+        assertEquals("Fog", savedNotes());
+    }
+
+    @Test
     void workThatReturnsStaysInTheTabAndGoesBackToItsForm() {
         enter("City", "Goole");
         page.evaluate("type('Fog')");

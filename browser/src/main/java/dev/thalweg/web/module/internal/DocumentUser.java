@@ -11,6 +11,7 @@ import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.replication.internal.StoreUser;
+import dev.thalweg.web.module.internal.store.StoredSenders;
 import dev.thalweg.web.platform.BrowserTimers;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +37,8 @@ public final class DocumentUser implements TokenProvider, StoreUser {
     private final Request document;
     /* Whether it sends the store of a guest. */
     private final boolean takesAll;
+    /* Whether the client has opened the document by itself, to send its work. */
+    private final boolean sends;
     /* The users of its last tokens by document. Creating or copying one needs the tokens of two ids. */
     private final Map<String, String> users = new HashMap<>();
     private int knownSuccessors;
@@ -50,6 +53,7 @@ public final class DocumentUser implements TokenProvider, StoreUser {
         this.store = store;
         this.document = document;
         takesAll = takesAll(options);
+        sends = StoredSenders.isOwn(options);
     }
 
     /* Set by stores/stored.ts. */
@@ -61,6 +65,12 @@ public final class DocumentUser implements TokenProvider, StoreUser {
         // A response that arrives after a logout must not bind the cleared store.
         String key = ClientUser.key(request.tenantId(), store);
         client.provider.token(request, Outcome.then(outcome, token -> {
+            // A page may have only the token of its own document. The service would answer that the other one does not exist.
+            if (sends && GuestIds.claim(token, "documentId") instanceof JsonString named && !named.value().isEmpty()
+                    && !named.value().equals(request.documentId())) {
+                outcome.failed(Failure.permanent(0, "the token is for another document"));
+                return;
+            }
             if (accepts(request, key, token)) {
                 outcome.succeeded(token);
                 return;
