@@ -155,6 +155,8 @@ class SinglePageApplicationIT extends ShopPages {
     @Test
     void theNextUserGetsNothingOfThePreviousOneWhoGetsItBack() {
         browser.expect("status of 403 ");
+        // The tab asks whose work it has, which can coincide with a logout.
+        browser.expect("status of 401 .*/thalweg/token");
         Page page = open(user("ada"), id);
         name(page).fill("Secret");
         go(page, "/");
