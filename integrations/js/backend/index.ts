@@ -55,6 +55,9 @@ interface Early {
 
 /** An error in the form that clients expect of token providers. */
 class BackendError extends Error {
+    /** As in the errors of a client. `thalweg-document` shows its own requests' errors, which pass through none. */
+    readonly sentence = this.message;
+
     /**
      * @param userId that of a refused user, if the backend has named it
      * @param key that of the reason, which the client passes on
