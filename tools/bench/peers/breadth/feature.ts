@@ -13,7 +13,11 @@ export interface Subject {
 export interface Step<S> {
     /** A step without a name only prepares the next ones, and is not timed. */
     readonly name?: string;
+    /** A member of the subject. A product without it lacks this step, and has no figure for it. */
+    readonly needs?: string;
     run(subject: S, size: number): unknown;
+    /** Makes the same contents in a product that lacks the step, if later steps depend on them. */
+    instead?(subject: S, size: number): unknown;
 }
 
 export interface Feature<S extends Subject = Subject> {
@@ -26,6 +30,11 @@ export interface Feature<S extends Subject = Subject> {
 
 export function feature<S extends Subject>(name: string, size: number, products: Feature<S>["products"], steps: readonly Step<NoInfer<S>>[]): Feature {
     return { name, size, products, steps };
+}
+
+/** Returns a product that needs Fluid's client, which the processes of other products do not load. */
+export function withFluid<S>(open: (fluid: typeof import("./fluid.js"), size: number) => S | Promise<S>): (size: number) => Promise<S> {
+    return async (size) => open(await import("./fluid.js"), size);
 }
 
 export const LINE = "Each guest returns the key before noon on Monday.\n";

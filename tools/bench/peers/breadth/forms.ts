@@ -1,7 +1,6 @@
 // A shared form with n rows, in jsdom. Ada's page shows it, and Bob edits without one.
 
 import assert from "node:assert/strict";
-import { JSDOM } from "jsdom";
 import { SchemaFactory, SharedTree, TreeViewConfiguration } from "thalweg/full";
 import { feature, range } from "./feature.js";
 import { inThalweg } from "./pairs.js";
@@ -16,8 +15,9 @@ class Item extends factory.object("Item", { article: factory.string, amount: fac
 class Order extends factory.object("Order", { title: factory.string, items: factory.array("Items", Item) }) {}
 const ORDER = new TreeViewConfiguration({ schema: Order });
 
-/* The other features must not find a DOM, so this one comes last. */
-function openWindow(): void {
+/* The processes of the other features neither load jsdom nor find a DOM. */
+async function openWindow(): Promise<void> {
+    const { JSDOM } = await import("jsdom");
     const { window } = new JSDOM("<!doctype html><body></body>", { pretendToBeVisual: true, url: "http://localhost/" });
     // A listener of jsdom accepts only its own signals and events.
     const replaced = new Set(["AbortController", "Event", "CustomEvent"]);
@@ -31,7 +31,7 @@ function openWindow(): void {
 
 async function orderForm(n: number) {
     if (!("document" in globalThis)) {
-        openWindow();
+        await openWindow();
     }
     const { bindForm } = await import("thalweg/forms");
     const items = range(n).map((i) => ({ article: `Article ${i}`, amount: i }));

@@ -1,72 +1,87 @@
 // Times the steps of all features, and prints a line for each step and product: the product, the feature, the step, the usual
-// size, and the milliseconds at that size and at ten times that size. tools/bench/breadth.md has the method.
+// size, and an outcome. After "timed" follow the warm milliseconds at that size and at ten times that size, and those of the
+// first run. After "stopped" follows the limit, and after "unreached" nothing. tools/bench/breadth.md has the method.
 
 import assert from "node:assert/strict";
-import type { Feature, Subject } from "./feature.js";
-import { FORMS } from "./forms.js";
-import { LOCAL_FIRST } from "./local-first.js";
-import { REVIEWS } from "./reviews.js";
-import { STRUCTURES } from "./structures.js";
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import type { Feature } from "./feature.js";
+import { FEATURES } from "./features.js";
+import type { Report, Result, Task, Times } from "./worker.js";
 
+const PEER_LIMIT_MILLIS = 30_000;
+
+const service = process.argv.slice(2, 5);
 const rounds = Number(process.argv[5]);
 const wanted = new RegExp(process.argv[6]);
 
-function cpuMillis(): number {
-    const { user, system } = process.cpuUsage();
-    return (user + system) / 1000;
-}
-
-/*
- * The subject of the latest run. When the last object of a shape is collected, V8 discards the code that it has optimized
- * for it. A step of a few milliseconds would then pay for the compiler, and only at the larger size.
- */
-const latest: Subject[] = [];
-
-/** Runs the steps once, and returns the time of each. Adds the contents after each step to a list, if there is one. */
-async function run({ products, steps }: Feature, product: string, size: number, contents?: unknown[]): Promise<number[]> {
-    const subject = await products[product](size);
-    const times = [];
-    globalThis.gc!();
-    for (const step of steps) {
-        const start = cpuMillis();
-        await step.run(subject, size);
-        times.push(cpuMillis() - start);
-        contents?.push(subject.read?.());
-    }
-    await subject.close?.();
-    latest[0] = subject;
-    return times;
-}
-
-async function measure(feature: Feature, products: readonly string[]): Promise<void> {
-    const { name, size, steps } = feature;
-    let expected: unknown[] | undefined;
-    for (const product of products) {
-        // This run also warms up.
-        const contents: unknown[] = [];
-        await run(feature, product, size, contents);
-        assert.deepEqual(contents, expected ??= contents, `${name}: the contents in ${product} differ from those in ${products[0]}`);
-        const usual: number[][] = [];
-        const large: number[][] = [];
-        for (let round = 0; round < rounds; round++) {
-            large.push(await run(feature, product, 10 * size));
-            usual.push(await run(feature, product, size));
+/** Runs a task in a new process, and returns its result, or the index of the step in which a peer was stopped. */
+async function attempt(task: Task): Promise<Result | number> {
+    const worker = fork(new URL("worker.js", import.meta.url), [...service, JSON.stringify(task)],
+        { stdio: ["ignore", process.stderr, process.stderr, "ipc"], serialization: "advanced" });
+    // A step can block its thread, so only another process can stop it.
+    const mainThreadMillis = () => parseInt(readFileSync(`/proc/${worker.pid}/schedstat`, "latin1")) / 1e6;
+    let outcome: Result | number | undefined;
+    let watch: NodeJS.Timeout | undefined;
+    worker.on("message", (report: Report) => {
+        clearInterval(watch);
+        if (typeof report !== "number") {
+            outcome = report;
+        } else if (report >= 0 && task.product !== "Thalweg" && worker.exitCode === null && !worker.killed) {
+            const start = mainThreadMillis();
+            watch = setInterval(() => {
+                if (mainThreadMillis() - start > PEER_LIMIT_MILLIS) {
+                    outcome = report;
+                    worker.kill("SIGKILL");
+                }
+            }, 250);
         }
-        for (const [index, step] of steps.entries()) {
-            const least = (runs: number[][]) => Math.min(...runs.map((times) => times[index]));
-            if (step.name) {
-                console.log([product, name, step.name, size, least(usual), least(large)].join("\t"));
-            }
-        }
-    }
+    });
+    worker.on("exit", () => clearInterval(watch));
+    const [status, signal] = await once(worker, "close");
+    assert(outcome !== undefined, `${task.feature}: the process of ${task.product} has ended with ${signal ?? status}`);
+    return outcome;
 }
 
-for (const feature of [...STRUCTURES, ...REVIEWS, ...LOCAL_FIRST, ...FORMS]) {
+/** Prints the lines of one product, and returns its contents. */
+async function measure({ name, size, steps }: Feature, product: string): Promise<Result["contents"]> {
+    let timed = steps.length;
+    let result;
+    // The steps before a stopped one still need their warm runs.
+    while (typeof (result = await attempt({ feature: name, product, rounds, compared: steps.length, timed })) === "number") {
+        timed = result;
+    }
+    for (const [index, step] of steps.entries()) {
+        const print = (...outcome: unknown[]) => console.log([product, name, step.name, size, ...outcome].join("\t"));
+        const least = (runs: readonly Times[]) => Math.min(...runs.map((times) => times[index]));
+        if (!step.name || result.lacking.has(index)) {
+            continue;
+        }
+        if (index < timed) {
+            print("timed", least(result.usual), least(result.large), result.first[index]);
+        } else if (index === timed) {
+            print("stopped", PEER_LIMIT_MILLIS);
+        } else {
+            print("unreached");
+        }
+    }
+    return result.contents;
+}
+
+for (const feature of FEATURES) {
     const last = (api: string) => feature.steps.findLastIndex(({ name }) => name && wanted.test(`${api}: ${feature.name}: ${name}`));
     // The rows of Java have the same peers.
     const steps = feature.steps.slice(0, Math.max(last("npm"), last("Java")) + 1);
-    if (steps.length > 0) {
-        await measure({ ...feature, steps }, Object.keys(feature.products).filter((product) => product !== "Thalweg" || last("npm") >= 0));
+    const products = Object.keys(feature.products).filter((product) => steps.length > 0 && (product !== "Thalweg" || last("npm") >= 0));
+    const expected = new Map<number, unknown>();
+    for (const product of products) {
+        for (const [index, contents] of await measure({ ...feature, steps }, product)) {
+            if (expected.has(index)) {
+                assert.deepEqual(contents, expected.get(index), `${feature.name}: after step ${index + 1}, the contents in ${product} differ from those in ${products[0]}`);
+            }
+            expected.set(index, contents);
+        }
     }
 }
 process.exit();

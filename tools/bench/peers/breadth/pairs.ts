@@ -1,62 +1,87 @@
 // Two users of one document, in Thalweg and in Yjs. Ada edits, and each step ends when Bob has received everything.
 
+import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { ThalwegClient, type ClientOptions, type Container, type ContainerSchema, type OpenOptions } from "thalweg/full";
 import * as Y from "yjs";
 import { access, type Subject } from "./feature.js";
+import { logOf, settled, until, withoutUpload } from "./service.js";
 
 /** One user's view of the data. */
 export interface Content {
     read(): unknown;
 }
 
+export type Change<C> = (content: C) => unknown;
+
 export interface Pair<C extends Content> extends Subject {
+    /** Ada's view. */
+    readonly mine: C;
+    /** Ends when Bob has received Ada's edits. */
+    received(): unknown;
     /** Makes one edit, which is one step of undo. */
-    edit(change: (content: C) => unknown): unknown;
-    undo(): unknown;
-    /** Lets Ada edit offline while Bob edits, and then reconnects her. */
-    editApart(hers: (content: C) => unknown, his: (content: C) => unknown): unknown;
-    prepareSummary(): unknown;
-    summarize(): unknown;
+    edit(change: Change<C>): unknown;
+    undo?(): unknown;
+    /** Lets Ada make separate edits offline while Bob makes others. */
+    diverge(hers: readonly Change<C>[], his: readonly Change<C>[]): unknown;
+    reconnect(): unknown;
+    /** Waits until both users have confirmed all edits, and prepares a summary. */
+    settle(): unknown;
+    /** Writes a summary, up to its upload. */
+    summarize?(): unknown;
+    upload?(): unknown;
     /** Opens the document as a new user, and reads it. */
     open(): unknown;
 }
 
-export async function inThalweg<S extends ContainerSchema, C extends Content>(schema: S, view: (container: Container<S>) => C, options?: OpenOptions<S>) {
+interface Options<S extends ContainerSchema> extends Pick<OpenOptions<S>, "initialize"> {
+    readonly bobsClient?: Partial<ClientOptions>;
+}
+
+export async function inThalweg<S extends ContainerSchema, C extends Content>(schema: S, view: (container: Container<S>) => C, { bobsClient, ...options }: Options<S> = {}) {
     const id = randomUUID();
     const opened: Container<S>[] = [];
-    async function open(user: string, mode?: ClientOptions["mode"]): Promise<Container<S>> {
-        const container = await new ThalwegClient({ ...access(user), mode }).open(id, schema, options);
+    async function open(user: string, settings?: Partial<ClientOptions>): Promise<Container<S>> {
+        const container = await new ThalwegClient({ ...access(user), ...settings }).open(id, schema, options);
         opened.push(container);
         await container.connected();
         return container;
     }
-    const [ada, bob] = [await open("ada"), await open("bob")];
+    const [ada, bob] = [await open("ada"), await open("bob", bobsClient)];
     const [mine, theirs] = [view(ada), view(bob)];
     let summarizer: Container<S>;
+    let upload: () => Promise<unknown>;
     async function received(): Promise<void> {
         await ada.synced();
-        while (bob.sequenceNumber < ada.sequenceNumber) {
-            await sleep(2);
+        await until(() => bob.sequenceNumber >= ada.sequenceNumber);
+    }
+    async function make(container: Container<S>, content: C, changes: readonly Change<C>[]): Promise<void> {
+        for (const change of changes) {
+            container.edit(() => void change(content));
+            await nextTurn();
         }
     }
+    async function openSummarizer(): Promise<void> {
+        summarizer = await open("summarizer", { mode: "summarizer" });
+        assert(!(await logOf(id)()).summarized, "the service has written a summary, which leaves nothing to time");
+    }
     return {
+        id,
         ada,
         mine,
         received,
+        openSummarizer,
         read: () => theirs.read(),
-        edit(change: (content: C) => unknown) {
+        edit(change: Change<C>) {
             ada.edit(() => void change(mine));
             return received();
         },
         /** Ends when Ada has received the edit. */
-        async editAsBob(change: (content: C) => unknown) {
+        async editAsBob(change: Change<C>) {
             bob.edit(() => void change(theirs));
             await bob.synced();
-            while (ada.sequenceNumber < bob.sequenceNumber) {
-                await sleep(2);
-            }
+            await until(() => ada.sequenceNumber >= bob.sequenceNumber);
         },
         undo() {
             if (!ada.undo()) {
@@ -64,16 +89,19 @@ export async function inThalweg<S extends ContainerSchema, C extends Content>(sc
             }
             return received();
         },
-        async editApart(hers: (content: C) => unknown, his: (content: C) => unknown) {
+        async diverge(hers: readonly Change<C>[], his: readonly Change<C>[]) {
             ada.disconnect();
-            ada.edit(() => void hers(mine));
-            bob.edit(() => void his(theirs));
+            await make(ada, mine, hers);
+            await make(bob, theirs, his);
             await bob.synced();
-            ada.connect();
-            await received();
         },
-        prepareSummary: async () => void (summarizer = await open("summarizer", "summarizer")),
-        summarize: () => summarizer.summarize(),
+        reconnect() {
+            ada.connect();
+            return received();
+        },
+        settle: () => settled(id).then(openSummarizer),
+        summarize: async () => void (upload = await withoutUpload(() => summarizer.summarize())),
+        upload: () => upload(),
         open: async () => view(await open("cy")).read(),
         close: () => Promise.all(opened.map((container) => container.close())),
     };
@@ -88,18 +116,22 @@ export function inYjs<T extends ConstructorParameters<typeof Y.UndoManager>[0], 
     let summary: Uint8Array;
     ada.on("update", send);
     return {
+        mine,
+        received() {},
         read: () => theirs.read(),
         edit: (change) => ada.transact(() => change(mine)),
         undo: () => manager.undo(),
-        editApart(hers, his) {
+        diverge(hers, his) {
             ada.off("update", send);
-            ada.transact(() => hers(mine));
-            bob.transact(() => his(theirs));
+            hers.forEach((change) => ada.transact(() => change(mine)));
+            his.forEach((change) => bob.transact(() => change(theirs)));
+        },
+        reconnect() {
             pull(ada, bob);
             pull(bob, ada);
             ada.on("update", send);
         },
-        prepareSummary() {},
+        settle() {},
         summarize: () => void (summary = Y.encodeStateAsUpdate(ada)),
         open() {
             const document = new Y.Doc();

@@ -4,23 +4,61 @@ import assert from "node:assert/strict";
 import { Comments } from "thalweg/comments";
 import { SharedMap, SharedString, type Container } from "thalweg/full";
 import { Suggestions } from "thalweg/suggestions";
-import { feature, LINE, range } from "./feature.js";
-import { inThalweg, type Content } from "./pairs.js";
+import { feature, LINE, range, withFluid } from "./feature.js";
+import { inThalweg, type Content, type Pair } from "./pairs.js";
 
 const SCHEMA = { initialObjects: { text: SharedString, comments: SharedMap } };
 
 /* The numbers tell the lines apart. */
 const numbered = (line: number) => `${LINE.trim()} ${100_000 + line}\n`;
+const lines = (n: number) => range(n).map(numbered).join("");
 const starts = (n: number) => range(n).map((line) => line * numbered(0).length);
 
 function onText<C extends Content>(view: (options: { container: Container<typeof SCHEMA>; text: SharedString }) => C) {
     return {
         Thalweg: (n: number) => inThalweg(SCHEMA, (container) => view({ container, text: container.initialObjects.text }),
-            { initialize: ({ text }) => text.insertText(0, range(n).map(numbered).join("")) }),
+            { initialize: ({ text }) => text.insertText(0, lines(n)) }),
     };
 }
 
-const replaceWords = (n: number) => ({ text }: { text: SharedString }) => starts(n).forEach((at) => text.replaceText(at + 5, at + 10, "diner"));
+interface Interval {
+    readonly id: string;
+    readonly start: number;
+    readonly end: number;
+}
+
+interface Marked extends Content {
+    readonly text: { replaceText(from: number, to: number, text: string): unknown };
+    add(start: number, end: number): unknown;
+    change(interval: Interval): unknown;
+    intervals(): readonly Interval[];
+}
+
+const marked = (content: Omit<Marked, "read">): Marked => ({ ...content, read: () => content.intervals().map(({ start, end }) => [start, end]).sort(([a], [b]) => a - b) });
+
+const MARKED = {
+    ...onText(({ text }) => {
+        const marks = text.getIntervalCollection("marks");
+        return marked({
+            text,
+            add: (start, end) => marks.add({ start, end }),
+            change: ({ id, start, end }) => marks.change(id, { start, end }),
+            intervals: () => marks.intervals(),
+        });
+    }),
+    Fluid: withFluid((fluid, n) => fluid.inFluid(fluid.SharedString, SharedString, (text) => {
+        const marks = text.getIntervalCollection("marks");
+        return marked({
+            text,
+            add: (start, end) => marks.add({ start, end }),
+            change: ({ id, start, end }) => marks.change(id, { start, end }),
+            intervals: () => [...marks].map((mark) =>
+                ({ id: mark.getIntervalId(), start: text.localReferencePositionToPosition(mark.start), end: text.localReferencePositionToPosition(mark.end) })),
+        });
+    }, { initialize: (text) => text.insertText(0, lines(n)) })),
+};
+
+const replaceWords = (n: number) => ({ text }: Pick<Marked, "text">) => starts(n).forEach((at) => text.replaceText(at + 5, at + 10, "diner"));
 
 /** @param length that of each thread's words, which begin with the one that is replaced */
 const threads = (name: string, length: number) => feature(name, 200, onText((options) => {
@@ -34,9 +72,9 @@ const threads = (name: string, length: number) => feature(name, 200, onText((opt
 ]);
 
 export const REVIEWS = [
-    feature("intervals", 500, onText(({ text }) => ({ text, marks: text.getIntervalCollection("marks"), read: () => text.getLength() })), [
-        { name: "add n", run: (pair, n) => pair.edit(({ marks }) => starts(n).forEach((at) => marks.add({ start: at + 5, end: at + 9 }))) },
-        { name: "change each", run: (pair) => pair.edit(({ marks }) => marks.intervals().forEach(({ id, start, end }) => marks.change(id, { start, end: end + 8 }))) },
+    feature<Pair<Marked>>("intervals", 500, MARKED, [
+        { name: "add n", run: (pair, n) => pair.edit(({ add }) => starts(n).forEach((at) => add(at + 5, at + 9))) },
+        { name: "change each", run: (pair) => pair.edit(({ intervals, change }) => intervals().forEach(({ id, start, end }) => change({ id, start, end: end + 8 }))) },
         { name: "replace a word under each", run: (pair, n) => pair.edit(replaceWords(n)) },
     ]),
     threads("comments on phrases", "guest returns the key".length),

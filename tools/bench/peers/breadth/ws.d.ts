@@ -1,3 +1,3 @@
 declare module "ws" {
-    export const WebSocket: new (url: string) => object;
+    export const WebSocket: new (url: string) => { send(data: unknown): void };
 }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -17,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** {@code ./dev bench breadth}: times each feature at two sizes, and sorts the rows by their distance from the aims. */
 @Command(name = "breadth", mixinStandardHelpOptions = true, sortOptions = false, description = {
-    "Times each feature at a usual size and at ten times that size, beside Yjs and Loro. Needs Linux; takes several minutes."})
+    "Times each feature at a usual size and at ten times that size, beside Fluid's client, Yjs and Loro. Needs Linux."})
 public final class BreadthBenchmark implements Callable<Integer> {
     private static final Path OVERVIEW = Path.of("docs", "performance.md");
     private static final int WORST = 10;
@@ -25,7 +24,7 @@ public final class BreadthBenchmark implements Callable<Integer> {
     @Option(names = "--only", paramLabel = "REGEX", description = "Only the rows whose names contain a match, for example 'npm: map: delete'.")
     private Pattern wanted = Pattern.compile("");
 
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Runs at each size (${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Warm runs at each size (${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/breadth.md, and its ten worst rows into docs/performance.md.")
@@ -61,7 +60,7 @@ public final class BreadthBenchmark implements Callable<Integer> {
     }
 
     private void add(Row row) {
-        System.err.printf(Locale.ROOT, "%s: %.2f and %.2f ms%n", row.title(), row.usual(), row.large());
+        System.err.println(row.title() + ": " + Gaps.describe(row.outcome()));
         if (row.isPeer()) {
             peers.add(row);
         } else if (wanted.matcher(row.title()).find()) {

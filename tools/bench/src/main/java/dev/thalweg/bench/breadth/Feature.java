@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 
 /**
@@ -73,7 +74,8 @@ final class Feature<S> {
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             if (!steps.get(i).name().isEmpty()) {
-                rows.add(new Row(api, name, steps.get(i).name(), size, usual[i], large[i]));
+                rows.add(new Row(api, name, steps.get(i).name(), size,
+                        new Row.Timed(usual[i], large[i], OptionalDouble.empty())));
             }
         }
         return rows;

@@ -1,5 +1,6 @@
 package dev.thalweg.bench.breadth;
 
+import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -8,12 +9,18 @@ import java.util.stream.Stream;
 
 /** Compares rows with their aims, and writes them as a table. */
 final class Gaps {
-    private static final double MAX_GROWTH = 15;
-    private static final double JVM_SHARE = 0.5;
+    private static final String NONE = "–";
     private static final String HEADER = """
-            | row | n | ms | at 10 n, ms | growth | peers at 10 n, ms | times the peer | gap |
-            | --- | --: | --: | --: | --: | --- | --: | --: |
+            | row | n | ms | at 10 n, ms (first) | growth | peers at 10 n, ms (first) | hardest aim | gap |
+            | --- | --: | --: | --: | --: | --- | --- | --: |
             """;
+
+    /**
+     * The factor by which a row misses one aim.
+     *
+     * @param atMost whether the real one is smaller, because the peer was stopped
+     */
+    private record Gap(String aim, double factor, boolean atMost) {}
 
     private final List<Row> peers;
 
@@ -23,8 +30,8 @@ final class Gaps {
 
     /** Returns a table of the rows with the largest gaps, beginning with the worst. */
     String table(List<Row> rows, int limit) {
-        return rows.stream().sorted(Comparator.comparingDouble(this::gap).reversed()).limit(limit).map(this::line)
-                .collect(Collectors.joining("", HEADER, ""));
+        return rows.stream().sorted(Comparator.comparingDouble((Row row) -> gap(row).factor()).reversed()).limit(limit)
+                .map(this::line).collect(Collectors.joining("", HEADER, ""));
     }
 
     private Stream<Row> peersOf(Row row) {
@@ -32,21 +39,41 @@ final class Gaps {
                 && peer.size() == row.size());
     }
 
-    /* The time divided by that of the fastest peer, or 0 without a peer. */
-    private double ratio(Row row) {
-        return peersOf(row).mapToDouble(peer -> row.large() / peer.large()).max().orElse(0);
+    private Gap gap(Row row) {
+        Gap growth = new Gap("growth " + Aims.GROWTH, row.times().growth() / Aims.GROWTH, false);
+        return Stream.concat(Stream.of(growth), peersOf(row).flatMap(peer -> gapTo(peer, row)))
+                .max(Comparator.comparingDouble(Gap::factor)).orElseThrow();
     }
 
-    private double gap(Row row) {
-        return Math.max(row.growth() / MAX_GROWTH, ratio(row) / (row.api().equals("Java") ? JVM_SHARE : 1));
+    private static Stream<Gap> gapTo(Row peer, Row row) {
+        return Aims.factor(row, peer.api()).stream().boxed().flatMap(factor -> {
+            String aim = BigDecimal.valueOf(factor).stripTrailingZeros().toPlainString() + " × " + peer.api();
+            double needed = row.times().large() / factor;
+            return switch (peer.outcome()) {
+                case Row.Timed times -> Stream.of(new Gap(aim, needed / times.large(), false));
+                case Row.Stopped(double limit) -> Stream.of(new Gap(aim, needed / limit, true));
+                case Row.Unreached _ -> Stream.empty();
+            };
+        });
     }
 
     private String line(Row row) {
-        String others = peersOf(row).map(peer -> peer.api() + " " + number(peer.large()))
+        String others = peersOf(row).map(peer -> peer.api() + " " + describe(peer.outcome()))
                 .collect(Collectors.joining(", "));
+        Gap gap = gap(row);
         return String.format(Locale.ROOT, "| %s | %,d | %s | %s | %s | %s | %s | %s |\n", row.title(), row.size(),
-                number(row.usual()), number(row.large()), number(row.growth()), others.isEmpty() ? "–" : others,
-                others.isEmpty() ? "–" : number(ratio(row)), number(gap(row)));
+                number(row.times().usual()), describe(row.outcome()), number(row.times().growth()),
+                others.isEmpty() ? NONE : others, gap.aim(), (gap.atMost() ? "≤ " : "") + number(gap.factor()));
+    }
+
+    /** Returns the outcome at the larger size, as the table shows it. */
+    static String describe(Row.Outcome outcome) {
+        return switch (outcome) {
+            case Row.Timed times -> number(times.large())
+                    + (times.first().isPresent() ? " (" + number(times.first().getAsDouble()) + ")" : "");
+            case Row.Stopped(double limit) -> "stopped at " + number(limit);
+            case Row.Unreached _ -> "not reached";
+        };
     }
 
     private static String number(double value) {
