@@ -27,6 +27,9 @@ async function openWindow(): Promise<void> {
     for (const name of ["addEventListener", "removeEventListener", "dispatchEvent"]) {
         Object.defineProperty(globalThis, name, { value: (window[name] as () => unknown).bind(window) });
     }
+    // The fetch of Node.js refuses those signals.
+    const { fetch } = globalThis;
+    globalThis.fetch = (url, options) => fetch(url, { ...options, signal: null });
 }
 
 async function orderForm(n: number) {
