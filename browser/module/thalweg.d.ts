@@ -65,6 +65,8 @@ export interface ThalwegError extends Error {
     readonly arguments?: readonly string[];
     /** For `service`: the cause alone, such as the text of a rule. The message also says what was attempted. */
     readonly sentence?: string;
+    /** For a rejected restore: the field that the rule or the link has named. */
+    readonly field?: string;
 }
 
 /** The argument of an event listener: the name of the event as `type`, and its details. */
@@ -378,6 +380,8 @@ export interface RestorePreview extends Pick<RestoreResult, "omitted" | "omissio
     readonly changes: readonly StoredChange[];
     /** Stands for all this. */
     readonly digest: string;
+    /** The read-only columns, lists and texts of a link, which its hooks may change, such as `form.total` or `form.lines.*.price`. Empty without changes. */
+    readonly recalculated?: readonly string[];
 }
 
 /** What a restore has done. */

@@ -1242,6 +1242,8 @@ export interface RestorePreview {
   omissions: RestoreOmission[];
   /** Stands for all this. */
   digest: string;
+  /** The read-only fields that a link's hooks may change. */
+  recalculated?: string[];
 }
 
 /** What a restore has done. */

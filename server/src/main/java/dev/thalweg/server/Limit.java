@@ -133,6 +133,11 @@ public enum Limit {
      * least recently is dropped, and loaded again for its next edit.
      */
     REPLICA_MEMORY(Unit.BYTES, Runtime.getRuntime().maxMemory() / 8 * 3),
+    /**
+     * Estimated memory of all restores and previews that are running: half of the heap, because each holds up to four
+     * copies of its document. Replicas are dropped to make room for half of what they take.
+     */
+    RESTORE_MEMORY(Unit.BYTES, Runtime.getRuntime().maxMemory() / 2),
     /** Time that rules may take for one batch: 5 s, during which other edits of the same document wait. */
     CHECK_TIME(Unit.MILLISECONDS, 5000),
     /** Processor time per minute that refused edits may cost a document, to reload its replica: 6 s. */

@@ -1,5 +1,6 @@
 package dev.thalweg.platform;
 
+import dev.thalweg.json.JsonString;
 import dev.thalweg.platform.internal.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,11 @@ public record Failure(int code, String message, boolean retryable, double retryA
     public @Nullable String key() {
         String key = reason == null ? null : reason.key();
         return key == null && code == 429 ? Reason.quotaIn(message) : key;
+    }
+
+    /** Returns the field at which a rule or a link has rejected a restore, or null. */
+    public @Nullable String field() {
+        return reason != null && reason.labels().get("field") instanceof JsonString field ? field.value() : null;
     }
 
     @Override

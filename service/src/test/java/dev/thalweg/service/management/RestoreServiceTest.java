@@ -17,6 +17,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.EditingPeriod;
 import dev.thalweg.jvm.InMemoryService;
 import dev.thalweg.jvm.RestoreResult;
+import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
@@ -57,7 +58,7 @@ class RestoreServiceTest {
     void rulesTokensAndLocksApply() throws Exception {
         EditRule<Container> rule = EditRule.of(TYPE, id -> true, edit -> {
             if (edit.userId().equals("eve")) {
-                edit.reject("Eve may not");
+                edit.reject("plan.boat", "Eve may not");
             }
         });
         try (EmbeddedService service = Setting.MEMORY_EMBEDDED.builders(folder).get().rule(rule).start();
@@ -70,7 +71,9 @@ class RestoreServiceTest {
             set(trip, "plan", "boat");
             int before = set(trip, "approval", "signed");
 
-            assertThatThrownBy(() -> get(eve.restore("trip", point))).hasMessageContainingAll("403", "Eve may not");
+            assertThatThrownBy(() -> get(eve.restore("trip", point))).hasMessageContainingAll("403", "Eve may not")
+                    .cause().isInstanceOfSatisfying(ServiceException.class,
+                            refused -> assertThat(refused.failure().field()).isEqualTo("plan.boat"));
             assertThatThrownBy(() -> get(planner.restore("trip", point))).hasMessageContainingAll("403", "approval");
             assertThat(code(viewer.restore("trip", point))).isEqualTo(403);
             assertThat(code(ada.restore("trip", 1_000_000))).isEqualTo(400);

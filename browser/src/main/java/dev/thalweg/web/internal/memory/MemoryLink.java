@@ -95,7 +95,7 @@ public final class MemoryLink implements ServiceFactory {
                     JsonObject failure = object(json);
                     outcome.failed(new Failure((int) failure.number("code"), failure.string("message"),
                             failure.optionalBool("retryable", false), 0,
-                            Reason.read(failure.string("message"), failure)));
+                            Reason.readError(failure.string("message"), failure)));
                 }
             } catch (ProtocolException e) {
                 outcome.failed(Failure.permanent(0, String.valueOf(e.getMessage())));

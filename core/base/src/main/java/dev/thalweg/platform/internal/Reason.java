@@ -40,6 +40,11 @@ public record Reason(String sentence, JsonObject labels) {
                 message.has("verbatim") ? JsonObject.EMPTY : JsonObject.of("unlabelled", JsonValue.of(true)));
     }
 
+    /** Does the same for the body of an error, which can also name a field. */
+    public static Reason readError(String sentence, JsonObject body) {
+        return read(sentence, body).at(body.get("field") instanceof JsonString field ? field.value() : null);
+    }
+
     /**
      * Returns the key of a quota that a refusal with the status 429 names, or null. 0.1.0 sends no keys, and has stored
      * these sentences with the blobs that wait for space.
@@ -55,6 +60,11 @@ public record Reason(String sentence, JsonObject labels) {
         return labels.get("key") instanceof JsonString key ? key.value() : null;
     }
 
+    /** Returns the same with the label {@code field}, unless that is null. */
+    public Reason at(@Nullable String field) {
+        return field == null ? this : new Reason(sentence, labels.with("field", JsonValue.of(field)));
+    }
+
     /** Returns an object with the labels, too. */
     public JsonObject addTo(JsonObject members) {
         JsonObject all = members;
@@ -66,7 +76,7 @@ public record Reason(String sentence, JsonObject labels) {
 
     /** Returns a message with the members that {@link #read} needs. */
     public JsonObject write(JsonObject message) {
-        return labels.size() == 0 ? message.with("verbatim", JsonValue.of(true))
-                : key() == null ? message : addTo(message);
+        return labels.has("unlabelled") ? message
+                : addTo(key() == null ? message.with("verbatim", JsonValue.of(true)) : message);
     }
 }

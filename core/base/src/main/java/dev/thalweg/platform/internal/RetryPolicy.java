@@ -69,7 +69,7 @@ public final class RetryPolicy {
         if (error != null) {
             if (error.get("message") instanceof JsonString text) {
                 message = text.value();
-                reason = Reason.read(message, error);
+                reason = Reason.readError(message, error);
             }
             retryable = own && error.get("canRetry") instanceof JsonBoolean stated ? stated.value() : retryable;
             if (seconds <= 0 && error.get("retryAfter") instanceof JsonNumber stated) {

@@ -47,6 +47,8 @@ public final class Submissions implements BatchOrder {
     public final TypingBurst burst;
     /** Null until {@link #describeEdits}. */
     public @Nullable EditDescriptions descriptions;
+    /** Receives the envelope of each edit before it is made, and can refuse it by throwing. */
+    public @Nullable Listener<String> meter;
     /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
     private final List<PendingOp> taken = new ArrayList<>();
     /** The edits that could not be made again when they were resubmitted, unless a store has taken them over. */
@@ -112,6 +114,9 @@ public final class Submissions implements BatchOrder {
 
     /** Throws an {@link IllegalArgumentException} if an operation is too large to be sent in any form. */
     void requireFits(String envelope) {
+        if (meter != null) {
+            meter.on(envelope);
+        }
         boolean packs = canCompress();
         int limit = maxBatchBytes();
         int most = Outbox.bytes(envelope);

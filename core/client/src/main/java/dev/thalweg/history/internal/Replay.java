@@ -4,10 +4,12 @@ import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.MemoryEstimate;
 import dev.thalweg.container.internal.replica.ReplicaSource;
 import dev.thalweg.container.internal.replica.ReplicaTooLarge;
 import dev.thalweg.container.internal.replica.SimulatedEdit;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -18,6 +20,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.restore.internal.Comparison;
 import dev.thalweg.restore.internal.LinkedParts;
+import dev.thalweg.restore.internal.RestoreMemory;
 import dev.thalweg.restore.internal.RestoreRefused;
 import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.restore.internal.Selection;
@@ -29,20 +32,26 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the log of a document to temporary replicas.
  *
  * @param maxBytes the estimated memory that a replica may use
+ * @param memory   counts each replica and draft until it is {@linkplain #drop dropped}
  */
 public record Replay<X extends Exception>(HistorySource<X> source, String documentId, ChannelTypes types,
-        long maxBytes) {
+        long maxBytes, RestoreMemory memory) {
     /** The client that makes the edit of a restore. */
     public static final Client RESTORER = new Client(ConnectionMode.WRITE, true, HistorySource.RESTORE,
             ContainerServices.WRITER.environment(), ContainerServices.WRITER.user(), List.of());
 
     private static final int UNPROCESSABLE = 422;
+    /* The earlier state, the follower of the log, and a draft or the client of the restore. A digest needs both. */
+    private static final int COPIES = 3;
+    /* A tree typically takes this multiple of the estimate for its stored form. */
+    private static final int EXPANSION = 2;
     /* A page of changes ends when it has reached one of these. */
     private static final int PAGE_MESSAGES = 20_000;
     private static final int PAGE_CHARACTERS = 4 * 1024 * 1024;
@@ -52,6 +61,11 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     private static final Map<Change.Kind, String> KINDS = Map.of(Change.Kind.SET, "set", Change.Kind.INSERT, "insert",
             Change.Kind.REMOVE, "remove", Change.Kind.MOVE, "move", Change.Kind.FORMAT, "format",
             Change.Kind.INTERVAL, "interval", Change.Kind.SCHEMA, "schema");
+
+    /** Creates one for a request that is no restore. */
+    public Replay(HistorySource<X> source, String documentId, ChannelTypes types, long maxBytes) {
+        this(source, documentId, types, maxBytes, RestoreMemory.unlimited());
+    }
 
     /** Returns the kind of change that has a name in the routes. Later versions may send further ones. */
     public static Change.Kind kind(String name) {
@@ -71,8 +85,12 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     public ContainerReplica replicaAt(int point) throws X, ProtocolException, HistoryException {
         String commit = Points.base(source, point).commit();
         try {
+            StoredSummary summary = source.summary(commit);
+            CountedCopy copy = new CountedCopy(memory, summary);
             ContainerReplica replica = new ContainerReplica(types,
-                    new ReplicaSource(documentId, source.summary(commit), maxBytes, new HashMap<>()));
+                    new ReplicaSource(documentId, summary, maxBytes, new HashMap<>()));
+            copy.attachTo(replica);
+            copy.measure(replica.container());
             follow(replica, point);
             return replica;
         } catch (ProtocolException | ReplicaTooLarge e) {
@@ -80,52 +98,98 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         }
     }
 
+    /** Notes that nothing refers to a replica any more. */
+    public static void drop(ContainerReplica replica) {
+        CountedCopy.of(replica).drop();
+    }
+
     /** Applies the messages up to a point. */
     void follow(ContainerReplica replica, int point) throws X, ProtocolException, HistoryException {
+        CountedCopy copy = CountedCopy.of(replica);
         while (replica.sequenceNumber() < point) {
             for (SequencedMessage message : Points.messages(source, replica.sequenceNumber(), point)) {
-                var _ = replica.apply(message);
+                long before = replica.bytes();
+                var _ = replica.apply(message, copy::applies);
                 requireUsable(replica, message);
+                copy.applied(replica.bytes() - before, replica.container());
             }
         }
     }
 
     /** Loads a draft at a point that {@link #replicaAt} has been able to load, and applies the messages up to another. */
     SimulatedEdit draftAt(int loaded, int point) throws X, ProtocolException, HistoryException {
-        SimulatedEdit draft = new SimulatedEdit(types, documentId,
-                source.summary(Points.base(source, loaded).commit()));
+        return draftAt(loaded, point, _ -> {});
+    }
+
+    /** @param counted receives what counts the draft */
+    SimulatedEdit draftAt(int loaded, int point, Consumer<CountedCopy> counted)
+            throws X, ProtocolException, HistoryException {
+        StoredSummary summary = source.summary(Points.base(source, loaded).commit());
+        CountedCopy copy = new CountedCopy(memory, summary);
+        counted.accept(copy);
+        SimulatedEdit draft = new SimulatedEdit(types, documentId, summary);
         for (int at = draft.container().sequenceNumber(); at < point;) {
             for (SequencedMessage message : Points.messages(source, at, point)) {
+                long bytes = MemoryEstimate.of(message);
+                copy.applies(bytes);
                 draft.apply(message);
+                copy.applied(bytes, draft.container());
                 at = message.sequenceNumber();
             }
         }
+        copy.measure(draft.container());
         return draft;
+    }
+
+    /** Reserves memory for some copies of the present state, and returns the estimate for one. It parses nothing. */
+    long forecast(int copies) throws X, ProtocolException, HistoryException {
+        if (!memory.isLimited()) {
+            return 0;
+        }
+        HistorySource.Base base = Points.base(source, source.head());
+        long stored = MemoryEstimate.of(source.summary(base.commit()).tree());
+        try {
+            for (int at = base.point(); at < source.head();) {
+                for (SequencedMessage message : Points.messages(source, at, source.head())) {
+                    stored += MemoryEstimate.of(message);
+                    at = message.sequenceNumber();
+                }
+            }
+        } catch (HistoryException _) {
+            // A restore can go on without the log, and whatever needs it reports this again.
+        }
+        memory.expect(copies * EXPANSION * stored);
+        return EXPANSION * stored;
     }
 
     /** Reads the arguments of a restore, and loads its point. */
     public Restorer.Request restore(JsonObject arguments, LinkedParts link)
             throws X, ProtocolException, HistoryException {
         String digest = arguments.optionalString("digest");
-        ContainerReplica earlier = replicaAt(Points.read(source, arguments, "sequenceNumber"));
+        int earlierPoint = Points.read(source, arguments, "sequenceNumber");
+        long client = forecast(digest == null ? COPIES : COPIES + 1);
+        ContainerReplica earlier = replicaAt(earlierPoint);
         RestoreLog<X> log = new RestoreLog<>(this, earlier, link);
+        memory.item().set(log.presentBytes(client));
         Restorer.Request request = request(arguments, earlier, log, link);
         return digest == null ? request : request.confirmedBy(point -> {
             try {
                 return digest
-                        .equals(new SimulatedRestore(this, request, log, point).answer(Scopes.ALL).string("digest"));
+                        .equals(new SimulatedRestore<>(this, request, log, point).answer(Scopes.ALL).string("digest"));
             } catch (HistoryException e) {
                 throw new RestoreRefused(e.failure());
             }
         });
     }
 
-    /** Reads the same arguments, and loads what the preview needs. */
-    public SimulatedRestore preview(JsonObject arguments, LinkedParts link)
+    /** Reads the same arguments, and loads that point for a preview. */
+    public SimulatedRestore<X> preview(JsonObject arguments, LinkedParts link)
             throws X, ProtocolException, HistoryException {
-        ContainerReplica earlier = replicaAt(Points.read(source, arguments, "sequenceNumber"));
+        int earlierPoint = Points.read(source, arguments, "sequenceNumber");
+        var _ = forecast(COPIES);
+        ContainerReplica earlier = replicaAt(earlierPoint);
         RestoreLog<X> log = new RestoreLog<>(this, earlier, link);
-        return new SimulatedRestore(this, request(arguments, earlier, log, link), log, source.head());
+        return new SimulatedRestore<>(this, request(arguments, earlier, log, link), log, source.head());
     }
 
     /* A selection is the only element of "parts". */

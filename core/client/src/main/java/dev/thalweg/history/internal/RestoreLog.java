@@ -30,6 +30,7 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
         this.earlier = earlier;
         this.link = link;
         point = earlier.sequenceNumber();
+        link.countIn(replay.memory());
         if (Lineage.isNeeded(earlier.container())) {
             require();
             if (follower != null) {
@@ -89,6 +90,11 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
         return lineage;
     }
 
+    /** Returns the estimated memory of the present state, or a guess if no replica has followed the log up to it. */
+    long presentBytes(long guess) {
+        return follower == null ? guess : CountedCopy.of(follower).bytes();
+    }
+
     @Override
     public boolean isGone(Exception failure) {
         return failure instanceof HistoryException cause && cause.status() == 410;
@@ -112,6 +118,9 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
     }
 
     private void giveUp(String reason) {
+        if (follower != null) {
+            Replay.drop(follower);
+        }
         follower = null;
         lineage = Lineage.unknown(reason);
     }

@@ -26,37 +26,31 @@ import dev.thalweg.rules.internal.ChangeRecorder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells what a restore would do. It makes the edit in a draft, and applies it to a replica in the same state. */
-public final class SimulatedRestore {
+/**
+ * Tells what a restore would do. It makes the edit in a draft, and applies it to a replica in the same state.
+ *
+ * @param <X> what a read of the history throws
+ */
+public final class SimulatedRestore<X extends Exception> {
+    private final Replay<X> replay;
     private final Restorer.Request request;
-    private final Lineage lineage;
-    private final SimulatedEdit draft;
-    private final ContainerReplica replica;
+    private final RestoreLog<X> log;
+    private final int point;
 
-    /** Loads the state in which the restore would begin. That may be later than the head of the source. */
-    <X extends Exception> SimulatedRestore(Replay<X> replay, Restorer.Request request, RestoreLog<X> log, int point)
-            throws X, ProtocolException, HistoryException {
+    /** @param point the state in which the restore would begin. That may be later than the head of the source */
+    SimulatedRestore(Replay<X> replay, Restorer.Request request, RestoreLog<X> log, int point) {
+        this.replay = replay;
         this.request = request;
-        int loaded = Math.min(point, replay.source().head());
-        replica = replay.replicaAt(loaded);
-        try {
-            replay.follow(replica, point);
-        } catch (ReplicaTooLarge e) {
-            throw Replay.unreadable(e);
-        }
-        draft = replay.draftAt(loaded, point);
-        if (Restorer.needsLog(draft.container())) {
-            log.require();
-        }
-        lineage = log.follow(point);
+        this.log = log;
+        this.point = point;
     }
 
     /**
-     * Returns the response of the route. Call it once. A link may load further states for it.
+     * Returns the response of the route. Call it once, and outside a load, because a link may load further states.
      *
      * @param scopes those with which the caller would edit
      */
-    public JsonObject answer(List<String> scopes) throws ProtocolException, HistoryException {
+    public JsonObject answer(List<String> scopes) throws X, ProtocolException, HistoryException {
         List<Reason> omitted = new ArrayList<>();
         List<Change> changes = simulate(omitted);
         boolean locked = Scopes.contain(scopes, WriteScopes.LOCKED);
@@ -75,16 +69,37 @@ public final class SimulatedRestore {
         }
         JsonObject preview = Omissions.put(JsonObject.builder().put("changes", new JsonArray(described)), omitted)
                 .build();
-        return preview.with("digest", JsonValue.of(Hex.encode(Sha256.digest(Utf8.encode(preview.toJson())))));
+        return preview.with("digest", JsonValue.of(Hex.encode(Sha256.digest(Utf8.encode(preview.toJson())))))
+                .with("recalculated",
+                        JsonArray.ofStrings(changes.isEmpty() ? List.of() : request.link().recalculated()));
     }
 
-    private List<Change> simulate(List<Reason> omitted) throws HistoryException {
+    /* Nothing refers to the draft afterwards, so the replica can have its memory. */
+    private SequencedMessage edit(List<Reason> omitted) throws X, ProtocolException, HistoryException {
+        List<CountedCopy> counted = new ArrayList<>(1);
         try {
-            SequencedMessage message = draft.edit(() -> omitted.addAll(request.simulate(draft, lineage)),
-                    draft.container());
+            SimulatedEdit draft = replay.draftAt(loaded(), point, counted::add);
+            if (Restorer.needsLog(draft.container())) {
+                log.require();
+            }
+            Lineage lineage = log.follow(point);
+            return draft.edit(() -> omitted.addAll(request.simulate(draft, lineage)), draft.container());
+        } catch (ProtocolException e) {
+            throw Replay.unreadable(e);
+        } finally {
+            counted.forEach(CountedCopy::drop);
+        }
+    }
+
+    private List<Change> simulate(List<Reason> omitted) throws X, ProtocolException, HistoryException {
+        try {
+            SequencedMessage message = edit(omitted);
+            ContainerReplica replica = replay.replicaAt(loaded());
+            replay.follow(replica, point);
             List<Change> changes = new ArrayList<>(ChangeRecorder.apply(replica, message).changes());
             // Users do not see the anchors of comments follow their words, and a new comment must not outdate the preview.
             changes.removeIf(change -> change.kind() == Change.Kind.INTERVAL || change.part().isEmpty());
+            Replay.drop(replica);
             return changes;
         } catch (EditTooLarge e) {
             throw refusal(RestoreRefused.of(e));
@@ -93,6 +108,10 @@ public final class SimulatedRestore {
         } catch (ReplicaTooLarge e) {
             throw Replay.unreadable(e);
         }
+    }
+
+    private int loaded() {
+        return Math.min(point, replay.source().head());
     }
 
     private static HistoryException refusal(RestoreRefused cause) {

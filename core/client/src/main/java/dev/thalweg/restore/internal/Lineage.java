@@ -11,6 +11,7 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -30,7 +31,7 @@ public final class Lineage {
     static final Lineage COMPARISON = new Lineage(null, true);
 
     private final Map<SharedObject<?, ?>, SharedTree> trees = new HashMap<>();
-    private final Map<TreeNode, TreeNode> earlierByFollowing = new HashMap<>();
+    private final Map<TreeNode, TreeNode> earlierByFollowing = new IdentityHashMap<>();
     private final Map<SharedObject<?, ?>, List<Survivors>> sequences = new HashMap<>();
     private final @Nullable String unknownBecause;
     private final boolean comparesOnly;
@@ -110,7 +111,7 @@ public final class Lineage {
         if (following == null) {
             return null;
         }
-        Map<TreeNode, TreeNode> nodes = new HashMap<>();
+        Map<TreeNode, TreeNode> nodes = new IdentityHashMap<>();
         pair(following.root(), present.root(), (node, now) -> {
             TreeNode then = earlierByFollowing.get(node);
             if (then != null) {

@@ -19,6 +19,9 @@ public interface LinkedParts {
     /** Those of a document without a link. */
     LinkedParts NONE = (part, only, earlier, present, omit) -> false;
 
+    /** Receives what counts the memory of the restore, before any other call. */
+    default void countIn(RestoreMemory memory) {}
+
     /** Receives a replica in the earlier state, which then applies the log as far as that can be followed. */
     default void follow(ContainerReplica follower) {}
 
@@ -31,6 +34,14 @@ public interface LinkedParts {
      * @throws RestoreRefused if nothing may be restored
      */
     boolean restore(String part, @Nullable Selection only, Container earlier, Container present, Consumer<Reason> omit);
+
+    /**
+     * Returns the read-only fields, lists and texts, which the application's code can change when it writes an edit. Each is
+     * the name of a part and the keys in it, joined by dots, with {@code *} for the rows of a list.
+     */
+    default List<String> recalculated() {
+        return List.of();
+    }
 
     /** Returns the omissions as they are after the edit has been written, which has run the application's code. Blocks. */
     default List<Reason> written(List<Reason> omitted) {

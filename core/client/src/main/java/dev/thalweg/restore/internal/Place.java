@@ -20,6 +20,9 @@ interface Place {
         return properties.build();
     }
 
+    /** Returns what counts the memory of the restore. */
+    RestoreMemory memory();
+
     /** Reports what is left out, and why. */
     void omit(String what);
 

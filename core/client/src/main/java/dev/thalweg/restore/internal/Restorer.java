@@ -203,7 +203,7 @@ public final class Restorer {
             // Another user has just edited what it removes.
             repeat(again);
         } else {
-            fail(Failure.permanent(403, edit.rejection().cause()));
+            fail(Failure.permanent(403, edit.rejection().cause().at(edit.field())));
         }
     }
 
@@ -297,6 +297,7 @@ public final class Restorer {
             all.addAll(container.runTransaction(
                     () -> Structures.restore(request, container, lineage, cancellations)));
             omitted = List.copyOf(all);
+            RestoreMemory.of(request.earlier()).edited();
         } catch (EditTooLarge e) {
             fail(RestoreRefused.of(e));
             return;

@@ -6,6 +6,7 @@ import dev.thalweg.container.Resolved;
 import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.container.internal.replica.ContainerParts;
 import dev.thalweg.container.internal.replica.ContainerReplica;
+import dev.thalweg.container.internal.replica.MemoryEstimate;
 import dev.thalweg.container.internal.replica.SimulatedEdit;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class Structures {
     /** The start of the label of intervals that belong to another part than their string, such as anchors of comments. */
     private static final String ANCHORS = "part:";
+    private static final int BYTES_TO_MATCH_CHARACTER = 16;
     static final String REMOVED_PLACE = "the selected place, which does not exist in both states";
 
     private final Container earlier;
@@ -53,6 +55,7 @@ final class Structures {
     private final Container present;
     private final Lineage lineage;
     private final Copies copies;
+    private final RestoreMemory memory;
     /* Null for a real restore. A draft can choose the ids of what it creates, but cannot attach anything again. */
     private final @Nullable SimulatedEdit draft;
     private final Set<String> restored = new LinkedHashSet<>();
@@ -70,6 +73,8 @@ final class Structures {
         this.lineage = lineage;
         this.draft = draft;
         copies = new Copies(earlier, present);
+        memory = RestoreMemory.of(earlier);
+        memory.countOperations(present);
         parts = new HashSet<>(this.earlier.initialObjects().values());
     }
 
@@ -223,6 +228,12 @@ final class Structures {
 
     static SharedObject<?, ?> empty(SharedObject<?, ?> like) {
         return like.type().create(like.id(), "00000000-0000-4000-8000-000000000000");
+    }
+
+    /* Trees count only what differs, and the other structures are compared in place. */
+    private static long bytesToMatch(SharedObject<?, ?> object) {
+        return object instanceof SharedString string ? (long) BYTES_TO_MATCH_CHARACTER * string.getLength()
+                : object instanceof SharedMatrix ? MemoryEstimate.ofContent(object) : 0;
     }
 
     private JsonValue value(String part, JsonValue value) {
@@ -385,7 +396,10 @@ final class Structures {
             Lineage known = unrelated ? Lineage.empty() : lineage;
             String reason = Lineage.isNeeded(now) ? known.unknownBecause() : null;
             JsonValue before = reason == null ? null : PositionalKernel.comparable(now);
-            edit(known);
+            try (RestoreMemory.Item matching = memory.item()) {
+                matching.set(memory.isLimited() ? bytesToMatch(then) + bytesToMatch(now) : 0);
+                edit(known);
+            }
             if (before != null && !before.equals(PositionalKernel.comparable(now))) {
                 omit("concurrent edits of whatever had to be replaced as a whole, because " + reason);
             }
@@ -455,6 +469,11 @@ final class Structures {
         @Override
         public JsonValue value(JsonValue earlierValue) {
             return Structures.this.value(part, earlierValue);
+        }
+
+        @Override
+        public RestoreMemory memory() {
+            return memory;
         }
 
         @Override

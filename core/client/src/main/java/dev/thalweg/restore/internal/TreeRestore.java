@@ -70,7 +70,8 @@ final class TreeRestore {
             }
         } else {
             TreeRestore restore = new TreeRestore(
-                    new TreeMatch(root, tree, lineage.nodes(earlier, tree), leaf -> place.value(leaf.value())),
+                    new TreeMatch(root, tree, lineage.nodes(earlier, tree), leaf -> place.value(leaf.value()),
+                            place.memory()),
                     lineage.comparesOnly());
             if (tree.initialized()) {
                 restore.run(tree, place, () -> restore.field(root, tree::root, tree::setRoot));
@@ -91,7 +92,8 @@ final class TreeRestore {
         TreeNode content = selected.content();
         // What the handles of other leaves refer to stays as it is.
         TreeRestore restore = new TreeRestore(new TreeMatch(root, tree, lineage.nodes(earlier, tree),
-                leaf -> content != null && content.contains(leaf) ? place.value(leaf.value()) : leaf.value()), false);
+                leaf -> content != null && content.contains(leaf) ? place.value(leaf.value()) : leaf.value(),
+                place.memory()), false);
         restore.run(tree, place, () -> {
             boolean found = switch (selected) {
                 case SelectedNode.Field field -> restore.oneField(field.owner(), field.key());

@@ -52,6 +52,8 @@ public final class Replicas {
     /* By owner, the least recently used one first. */
     private final Map<Object, Kept> kept = new LinkedHashMap<>(16, 0.75f, true);
     private long bytes;
+    /* What restores have reserved. */
+    private long lent;
     private volatile long maxBytes;
 
     /** @param threads run each task at once, however many others are running */
@@ -266,7 +268,7 @@ public final class Replicas {
 
     /** Returns whether a further replica of an estimated size would evict no other. */
     public synchronized boolean hasRoomFor(long more) {
-        return bytes + more <= memory;
+        return bytes + more <= room();
     }
 
     /** Returns the replica of an owner, or null if it has none or it was evicted. */
@@ -282,8 +284,23 @@ public final class Replicas {
     public synchronized void keep(Object owner, ContainerReplica replica) {
         Kept before = kept.put(owner, new Kept(replica, replica.bytes()));
         bytes += replica.bytes() - (before == null ? 0 : before.bytes());
-        if (bytes > memory) {
-            for (Iterator<Kept> eldest = kept.values().iterator(); bytes > memory && kept.size() > 1;) {
+        evict();
+    }
+
+    /** Makes room for the bytes that a restore takes. Negative ones are those that it gives back. */
+    public synchronized void lend(long more) {
+        lent += more;
+        evict();
+    }
+
+    /* Both limits together would fill the heap. Some replicas stay, or each edit would have to load one. */
+    private long room() {
+        return Math.max(memory / 3, memory - lent / 2);
+    }
+
+    private void evict() {
+        if (bytes > room()) {
+            for (Iterator<Kept> eldest = kept.values().iterator(); bytes > room() && kept.size() > 1;) {
                 bytes -= eldest.next().bytes();
                 eldest.remove();
             }

@@ -23,6 +23,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.restore.internal.Lineage;
+import dev.thalweg.restore.internal.RestoreMemory;
 import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.schema.internal.DataTypes;
 import java.lang.reflect.Proxy;
@@ -62,6 +63,7 @@ final class Restored {
 
     final LoopbackService service;
     final LoopbackTimers timers = new LoopbackTimers(0);
+    RestoreMemory memory = RestoreMemory.unlimited();
     private final LoopbackIds ids;
     private StoredSummary first;
 
@@ -149,6 +151,7 @@ final class Restored {
      */
     Running begin(int point, boolean withLog, Runnable meanwhile, String... parts) {
         ContainerReplica earlier = at(point);
+        earlier.companion(RestoreMemory.class, _ -> memory);
         ContainerReplica follower = at(point);
         Lineage lineage = withLog ? Lineage.of(earlier.container(), follower) : Lineage.unknown("of retention");
         Restorer.Log log = sequenceNumber -> {

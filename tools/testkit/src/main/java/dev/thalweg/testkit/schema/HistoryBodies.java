@@ -98,7 +98,8 @@ final class HistoryBodies {
                     required("changes", ref("StoredChange").list(), "They apply to the present state."),
                     required("omitted", TEXT.list(), "Each thing that differs and would not be restored."),
                     required("omissions", ref("RestoreOmission").list(), "One for each of these."),
-                    required("digest", TEXT, "Stands for all this."))),
+                    required("digest", TEXT, "Stands for all this."),
+                    optional("recalculated", TEXT.list(), "The read-only fields that a link's hooks may change."))),
             new Definition("RestoreResult", "What a restore has done.", object(
                     required("sequenceNumber", INTEGER, "A point that includes its edit."),
                     required("omitted", TEXT.list(), "Each thing that differs and was not restored."),

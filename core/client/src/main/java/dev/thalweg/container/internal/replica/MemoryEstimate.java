@@ -1,5 +1,7 @@
 package dev.thalweg.container.internal.replica;
 
+import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.tree.TreeNode;
@@ -26,7 +28,7 @@ public final class MemoryEstimate {
 
     private MemoryEstimate() {}
 
-    static long of(String json) {
+    public static long of(String json) {
         long values = 0;
         for (int i = 0; i < json.length(); i++) {
             char c = json.charAt(i);
@@ -35,8 +37,18 @@ public final class MemoryEstimate {
         return (long) PER_CHARACTER * json.length() + PER_VALUE * values;
     }
 
+    /** Returns the estimate for what users see of all structures that can be read. */
+    public static long ofContent(ContainerRuntime container) {
+        long bytes = 0;
+        for (Channel channel : container.stores.channels()) {
+            SharedObject<?, ?> object = channel.quarantine() == null ? channel.object() : null;
+            bytes += object == null ? PER_FOLDER : ofContent(object);
+        }
+        return bytes;
+    }
+
     /** Returns the estimate for what users see of a structure. */
-    static long ofContent(SharedObject<?, ?> object) {
+    public static long ofContent(SharedObject<?, ?> object) {
         // The snapshot of a tree would be a second copy of all its nodes.
         if (ChannelDriver.positional(object) instanceof TreeKernel tree) {
             Node root = tree.root();

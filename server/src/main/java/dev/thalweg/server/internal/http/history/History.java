@@ -10,10 +10,13 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.restore.internal.LinkedParts;
+import dev.thalweg.restore.internal.RestoreMemory;
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.internal.http.rest.AuditLog;
 import dev.thalweg.server.internal.http.rest.DocumentStorage;
@@ -48,6 +51,7 @@ public final class History {
     private final DocumentIndex index;
     private final Replicas replicas;
     private final Restores restores;
+    private final RestoreBudget budget;
     private final Erasures erasures;
     private final SummaryChains chains;
     private final ScannedBlocks scanned = new ScannedBlocks();
@@ -62,6 +66,8 @@ public final class History {
         this.restores = restores;
         this.erasures = erasures;
         store = replicas.store();
+        budget = new RestoreBudget(replicas.limits().get(Limit.RESTORE_MEMORY),
+                replicas.limits().get(Limit.MEMORY_WAIT_TIME), replicas::lend);
         chains = new SummaryChains(store);
         threads = new TenantExecutor(replicas.threads(), THREADS, THREADS_OF_TENANT);
     }
@@ -87,20 +93,24 @@ public final class History {
     public JsonObject answer(HistoryRequest request, DocumentKey key, TokenClaims caller, JsonObject arguments)
             throws Refusal, ProtocolException, StoreException {
         RestAccess.requireScopes(HistoryRoutes.permission(request), caller);
-        return AuditLog.perform(request, key, caller.user(), arguments, () -> perform(request, key, caller, arguments));
+        return AuditLog.perform(request, key, caller.user(), arguments,
+                () -> request.restores() ? budget.run(memory -> perform(request, key, caller, arguments, memory))
+                        : perform(request, key, caller, arguments, RestoreMemory.unlimited()));
     }
 
-    private JsonObject perform(HistoryRequest request, DocumentKey key, TokenClaims caller, JsonObject arguments)
-            throws Refusal, ProtocolException, StoreException {
+    private JsonObject perform(HistoryRequest request, DocumentKey key, TokenClaims caller, JsonObject arguments,
+            RestoreMemory memory) throws Refusal, ProtocolException, StoreException {
         // A link brings the document up to date, so it comes before the latest point is read.
         LinkedParts link = request.restores() ? link(key) : LinkedParts.NONE;
         StoredHistory source = source(key, documents.limits().oldest(key, caller.scopes()));
+        Replay<StoreException> replay = new Replay<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes(),
+                memory);
         try {
             return switch (request) {
                 case PERIODS -> Periods.answer(source, scanned.of(key), arguments);
-                case CHANGES -> loading(key, source, load -> replay(key, source).changes(arguments));
+                case CHANGES -> loading(key, source, load -> replay.changes(arguments));
                 case CHANGES_HTML ->
-                        html(loading(key, source, load -> TextChanges.read(replay(key, source), arguments)));
+                        html(loading(key, source, load -> TextChanges.read(replay, arguments)));
                 case POINT -> Points.answer(source, arguments);
 
                 case VERSIONS -> JsonObject.of("versions", new JsonArray(List.copyOf(source.versions())));
@@ -117,12 +127,12 @@ public final class History {
                 case ERASE ->
                         erasures.erase(key, erasedPoint(source, arguments), pointOrLatest(source, JsonObject.EMPTY));
                 case RESTORE -> restores.answer(caller,
-                        loading(key, source, load -> replay(key, source).restore(arguments, link)));
-                case PREVIEW_RESTORE -> loading(key, source, load -> replay(key, source).preview(arguments, link))
+                        loading(key, source, load -> replay.restore(arguments, link)));
+                case PREVIEW_RESTORE -> loading(key, source, load -> replay.preview(arguments, link))
                         .answer(scopesOfEdit(key, caller));
             };
         } catch (HistoryException e) {
-            throw refusal(e);
+            throw refusal(e.failure());
         }
     }
 
@@ -177,10 +187,6 @@ public final class History {
         });
     }
 
-    private Replay<StoreException> replay(DocumentKey key, StoredHistory source) {
-        return new Replay<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes());
-    }
-
     private StoredHistory source(DocumentKey key, int permitted) throws Refusal, StoreException {
         DocumentStore.Header header = store.header(key);
         if (header != null) {
@@ -196,8 +202,8 @@ public final class History {
         }
     }
 
-    private static Refusal refusal(HistoryException e) {
-        return new Refusal(e.status(), String.valueOf(e.getMessage()), e.status() == 503 ? RETRY_SECONDS : 0,
-                e.failure().reason());
+    static Refusal refusal(Failure failure) {
+        return new Refusal(failure.code(), failure.message(), failure.code() == 503 ? RETRY_SECONDS : 0,
+                failure.reason());
     }
 }
