@@ -479,8 +479,13 @@ export class ThalwegClient {
      * The promise rejects with status 400 if the document did not exist yet, and with 410 if that history has been deleted.
      */
     pointAt(id: string, time: Date, options?: WaitOptions): Promise<number>;
-    /** Lists the edits that lead from one point to a later one, the oldest first. */
-    changes(id: string, from: number, to: number, options?: WaitOptions): Promise<StoredEdit[]>;
+    /**
+     * Lists the edits that lead from one point to a later one, the oldest first.
+     *
+     * The option `node` is the identifier of a node of a tree. The service then lists only the changes of that node, of the nodes in it,
+     * and of the data structures behind their handles. It leaves out the insertion or removal of a node around it.
+     */
+    changes(id: string, from: number, to: number, options?: WaitOptions & { readonly node?: string | undefined }): Promise<StoredEdit[]>;
     /**
      * Returns a rich text as HTML, with what was inserted, deleted and formatted between two points. All text is escaped.
      *

@@ -1096,6 +1096,8 @@ export interface StoredEdits {
   }[];
   /** Missing on the last page. */
   next?: number;
+  /** That of the request. */
+  node?: string;
 }
 
 /** One effect of an edit. */

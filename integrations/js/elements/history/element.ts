@@ -4,6 +4,7 @@ import type { Container, RestoreOptions, ThalwegError } from "../../thalweg.js";
 import { BaseElement } from "../base.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import { inWords } from "../values.js";
+import { Activity } from "./activity.js";
 import type { Target } from "./confirmation.js";
 import { Names } from "./names.js";
 import { failureOf, resultOf } from "./results.js";
@@ -28,12 +29,13 @@ function dayOf(time: Date, language: string): string {
 
 /** The element `thalweg-history`. */
 export class HistoryElement extends BaseElement implements HistoryProperties {
-    static override readonly properties = ["client", "container", "describe", "parts", "text"];
-    static override readonly observedAttributes = ["text"];
+    static override readonly properties = ["client", "container", "describe", "node", "parts", "text"];
+    static override readonly observedAttributes = ["node", "text"];
 
     declare client: HistoryProperties["client"];
     declare container: HistoryProperties["container"];
     declare describe: HistoryProperties["describe"];
+    declare node: HistoryProperties["node"];
     declare parts: HistoryProperties["parts"];
     declare text: HistoryProperties["text"];
     readonly #name = h("input", "input", { maxlength: "200", autocomplete: "off", dir: "auto" });
@@ -82,7 +84,7 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
 
     protected subscribe(): Unsubscribe | undefined {
         const { client, container, ownerDocument: page } = this;
-        if (client !== this.#host?.timeline.client || container !== this.#host?.container) {
+        if (client !== this.#host?.timeline.client || container !== this.#host?.container || this.node !== this.#host?.timeline.node) {
             this.#start();
         }
         if (!container) {
@@ -142,6 +144,9 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     }
 
     protected override prepare(): void {
+        if (this.#host && this.node !== this.#host.timeline.node) {
+            this.resubscribe();
+        }
         this.#comparison?.load();
     }
 
@@ -161,6 +166,8 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             return [time && time.toDateString() !== entries[i - 1]?.time?.toDateString() && h("li", "muted name", {}, dayOf(time, language)), row.element];
         }));
         const loaded = timeline?.loaded === true;
+        // Versions are those of the whole document.
+        const hasVersions = loaded && !timeline.node;
         const failed = this.#failure !== undefined;
         setAttributes(this.#name, { "aria-label": texts.historyName, "aria-description": texts.historyNameReaders, "placeholder": texts.historyName });
         setText(this.#readers, texts.historyNameReaders);
@@ -171,14 +178,14 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         setText(this.#emptyText, this.#failure ?? (!loaded ? texts.loading : this.#onlyNamed.checked ? texts.historyNoVersions : texts.historyEmpty));
         setChildren(this.#empty, [entries.length === 0 && this.#emptyIcon, this.#emptyText, failed && this.#retry]);
         setText(this.#compare, texts.historyCompare);
-        setChildren(this.#tools, loaded ? [(this.#onlyNamed.checked || timeline.entries(true).length > 0) && this.#filter, timeline.current > 0 && this.#compare] : []);
+        setChildren(this.#tools, hasVersions ? [(this.#onlyNamed.checked || timeline.entries(true).length > 0) && this.#filter, timeline.current > 0 && this.#compare] : []);
         this.#comparison?.render(names!);
         setChildren(this, [
-            loaded && this.#mayEdit() && this.#naming,
+            hasVersions && this.#mayEdit() && this.#naming,
             this.#tools.hasChildNodes() && this.#tools,
             this.#result,
             this.#comparison?.element,
-            (failed || entries.length === 0) && this.#empty,
+            (failed || entries.length === 0 && (hasVersions || !timeline?.hasEarlier)) && this.#empty,
             entries.length > 0 && this.#list,
             timeline?.hasEarlier && !this.#onlyNamed.checked && this.#earlier,
         ]);
@@ -196,11 +203,12 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     }
 
     #start(): void {
-        const { client, container } = this;
+        const { client, container, node } = this;
+        this.#onlyNamed.checked &&= !node;
         this.#host = client && container?.id ? {
             element: this,
             container,
-            timeline: Object.assign(new Timeline(client, container.id, this.update), { inSight: this.#approached }),
+            timeline: Object.assign(new (node === undefined ? Timeline : Activity)(client, container.id, this.update, node), { inSight: this.#approached }),
             select: (row, point) => this.#select(row, point),
             names: () => this.#names(container),
             mayRestore: (part) => (part ? this.parts?.includes(part) !== false && this.#mayEdit([part]) : this.#mayEdit(this.parts)),

@@ -88,7 +88,7 @@ export class Row {
         setText(this.#restore, texts.historyRestore);
         setText(this.#compare, texts.historyCompareWithPresent);
         setAttributes(this.#comparison, { "aria-label": texts.historyText });
-        const earlier = open && entry.sequenceNumber < timeline.current;
+        const earlier = open && !timeline.node && entry.sequenceNumber < timeline.current;
         const restore = mayRestore && (this.#confirmation ?? (earlier && this.#restore));
         setChildren(this.element, [this.#head, restore, earlier && !this.#confirmation && this.#compare, this.#steps.length > 0 && this.#list, hidden > 0 && this.#more, ...open ? [
             this.#details !== "loaded" && this.#note,
@@ -103,7 +103,7 @@ export class Row {
     #renderHead(texts: Messages): void {
         const { language, avatarOf } = this.host.element;
         const { users, names, time, sequenceNumber } = this.entry;
-        const current = sequenceNumber >= this.host.timeline.current;
+        const current = !this.host.timeline.node && sequenceNumber >= this.host.timeline.current;
         const shown = [users, names, time?.getTime(), current, language, users.map((user) => avatarOf?.(user))];
         setAttributes(this.#head, { "aria-expanded": String(this.#open) });
         if (!same(shown, this.#shownHead)) {
@@ -138,7 +138,7 @@ export class Row {
     #renderSteps(count: number, texts: Messages, mayRestore: boolean): void {
         this.#items = new Map(this.#steps.slice(0, count).map(({ user, point, text, revert }, i, steps) => {
             // The button of the row restores its last step.
-            const restorable = mayRestore && i > 0 && point !== steps[i - 1]!.point;
+            const restorable = mayRestore && !this.host.timeline.node && i > 0 && point !== steps[i - 1]!.point;
             const revertible = mayRestore && revert !== undefined && this.host.mayRestore(revert.only!.part);
             const key = JSON.stringify([point, text, restorable, revertible, revert?.only!.path]);
             const action = (shape: string, label: string, target: Target) => {

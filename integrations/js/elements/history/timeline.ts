@@ -35,7 +35,8 @@ export class Timeline {
     /** Whether the user can see the history, or is about to. */
     inSight = false;
 
-    constructor(readonly client: NonNullable<HistoryProperties["client"]>, readonly id: string, private readonly changed: () => void) {}
+    /** @param node the identifier of the node to which an `Activity` is limited */
+    constructor(readonly client: NonNullable<HistoryProperties["client"]>, readonly id: string, private readonly changed: () => void, readonly node?: string) {}
 
     get loaded(): boolean {
         return this.#page !== undefined;

@@ -34,6 +34,13 @@ export interface HistoryProperties extends CommonProperties {
      */
     describe?: ((change: StoredChange) => string | undefined) | undefined;
     /**
+     * The identifier of a node of a tree, such as a card. Also an attribute. The element then lists only the changes of that node, of the
+     * nodes in it and of their texts, and downloads no others. It offers no versions, because these are of the whole document.
+     *
+     * Each search goes back 10,000 operations at a time until it finds a change, and at most 100,000. "Show earlier changes" continues it.
+     */
+    node?: string | undefined;
+    /**
      * The parts that a restore changes, by default all except comments. Users can take back single changes in those that they may edit. With
      * an empty list, users can neither restore nor name versions.
      */

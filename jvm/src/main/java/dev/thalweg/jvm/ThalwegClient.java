@@ -471,6 +471,18 @@ public final class ThalwegClient implements AutoCloseable {
     }
 
     /**
+     * Like {@link #changes}, with only the changes of one node of a tree, of the nodes in it, and of the data structures
+     * behind their handles. The service leaves out all others, also the insertion or removal of a node around it.
+     *
+     * @param nodeId the identifier of the node, which need no longer exist
+     */
+    public CompletableFuture<List<StoredEdit>> changesOfNode(String id, String nodeId, int from, int to) {
+        return documents.history(HistoryRequest.CHANGES, id,
+                JsonObject.builder().put("from", from).put("to", to).put(HistoryRequest.NODE, nodeId),
+                result -> HistoryJson.list(result, "edits", StoredEdit::read));
+    }
+
+    /**
      * Opens a document as it was at a point in its history. It is read-only and has no connection.
      *
      * @return fails with a {@link ServiceException}: with the code 410 and the oldest available point if this one has been

@@ -181,9 +181,10 @@ final class SocketIoDocumentService implements DocumentService {
         }
         for (int i = 0; request.reads() && i < arguments.size(); i++) {
             JsonValue value = arguments.value(i);
-            url += (i == 0 ? "?" : "&") + arguments.name(i) + "=" + Percent
-                    .encode(value instanceof JsonString text && arguments.name(i).equals("text") ? text.value()
-                            : value.toJson());
+            String name = arguments.name(i);
+            boolean isText = name.equals("text") || name.equals(HistoryRequest.NODE);
+            url += (i == 0 ? "?" : "&") + name + "="
+                    + Percent.encode(isText && value instanceof JsonString text ? text.value() : value.toJson());
         }
         rest.send(Authorization.ORDERER, request.method(), url, request.reads() ? null : arguments.toJson(),
                 body -> JsonCasts.object(body.value(), "response"), outcome);

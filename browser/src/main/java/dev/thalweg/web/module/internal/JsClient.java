@@ -9,6 +9,7 @@ import dev.thalweg.container.internal.NamedDocuments;
 import dev.thalweg.container.internal.summary.FallbackSummaries;
 import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.container.internal.versions.OpenDraft;
+import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SocketIoServiceFactory;
@@ -68,6 +69,7 @@ public final class JsClient {
     /* Replaces the service at the endpoint, or null. */
     private final @Nullable ServiceFactory memory;
     private final Consumer<JsContainer> opened;
+    private final OpenDocuments live = new OpenDocuments();
 
     /** Creates a client. It sends nothing until a document is attached or loaded. */
     @JSExport
@@ -250,6 +252,7 @@ public final class JsClient {
         private JsContainer end(DocumentUrl url, Container container, @Nullable JsStore opened) {
             JsContainer made = created;
             JsContainer result = made != null && made.container() == container ? made : wrap(container, schema);
+            live.add(url.endpoint(), container);
             JsStore.assign(opened, result, url.endpoint().tenant());
             result.setTypingInterval(typingInterval);
             return result.recordingEdits(undoAll);
@@ -385,8 +388,12 @@ public final class JsClient {
     /** Lists the edits between two points. */
     @JSExport
     public JSPromise<Object> changes(JSObject id, JSObject from, JSObject to, JSObject options) {
-        return request(HistoryRequest.CHANGES, id, options, members("from", from, "to", to));
+        return request(HistoryRequest.CHANGES, id, options, withNode(members("from", from, "to", to), options));
     }
+
+    @JSBody(params = {"members",
+        "options"}, script = "if (options && options.node != null) members.node = options.node; return members;")
+    private static native JSObject withNode(JSObject members, JSObject options);
 
     /** Returns the changes of a rich text between two points as HTML. */
     @JSExport
@@ -453,9 +460,16 @@ public final class JsClient {
 
     /* The service checks the arguments, so that pages need not download that code. */
     private JSPromise<Object> request(HistoryRequest request, JSObject id, JSObject options, JSObject arguments) {
-        return JsPromises.<JsonObject>start(options,
-                outcome -> versions(id).request(request, (JsonObject) Js.value(arguments, "arguments"), outcome),
-                response -> result(Js.out(response)));
+        return JsPromises.<JsonObject>start(options, outcome -> {
+            // A write gets a new token, which has the user's present rights.
+            DocumentService open = request.reads() ? live.find(DocumentUrl.of(Js.text(id, "id"), endpoint)) : null;
+            JsonObject values = (JsonObject) Js.value(arguments, "arguments");
+            if (open == null) {
+                versions(id).request(request, values, outcome);
+            } else {
+                DocumentVersions.request(open, request, values, outcome);
+            }
+        }, response -> result(Js.out(response)));
     }
 
     /* NaN would become null, which stands for a missing argument. */
@@ -487,7 +501,8 @@ public final class JsClient {
     public JSPromise<Object> createContainer(JSObject schema) {
         return new JSPromise<>((resolve, reject) -> {
             Structures.Schema wanted = Structures.schema(schema);
-            resolve.accept(wrap(Container.create(services(endpoint()), wanted.structures()), wanted));
+            Container container = Container.create(services(endpoint()), wanted.structures());
+            resolve.accept(wrap(live.add(endpoint(), container), wanted));
         });
     }
 
@@ -497,7 +512,7 @@ public final class JsClient {
         return JsPromises.<Container>start(options,
                 outcome -> Container.load(services(endpoint()), ReservedIds.requireOrdinary(Js.text(id, "id")),
                         wanted.structures(), outcome),
-                container -> wrap(container, wanted), Container::dispose);
+                container -> wrap(live.add(endpoint(), container), wanted), Container::dispose);
     }
 
     /** For Java programs: calls it without options. */

@@ -18,6 +18,7 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.restore.internal.Comparison;
 import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.restore.internal.RestoreMemory;
@@ -207,8 +208,13 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
 
     /** Answers the request for a page of the edits between two points. */
     public JsonObject changes(JsonObject arguments) throws X, ProtocolException, HistoryException {
-        int from = Points.read(source, arguments, "from");
-        int to = Points.read(source, arguments, "to");
+        String node = NodeChanges.read(arguments);
+        JsonObject page = changes(Points.read(source, arguments, "from"), Points.read(source, arguments, "to"), node);
+        return node == null ? page : page.with(HistoryRequest.NODE, JsonValue.of(node));
+    }
+
+    /** @param node the identifier of the only node whose changes are listed, or null */
+    JsonObject changes(int from, int to, @Nullable String node) throws X, ProtocolException, HistoryException {
         if (to < from) {
             throw new HistoryException(400, "from must not be after to, were " + from + " and " + to);
         }
@@ -217,11 +223,11 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
             return JsonObject.of("edits", JsonArray.EMPTY);
         }
         if (from < source.oldest()) {
-            return compare(from, Math.min(to, source.oldest()), to);
+            return compare(from, Math.min(to, source.oldest()), to, node);
         }
         ContainerReplica replica = replicaAt(from);
         try {
-            List<JsonValue> edits = edits(replica, to - from > PAGE_MESSAGES ? from + PAGE_MESSAGES : to);
+            List<JsonValue> edits = edits(replica, to - from > PAGE_MESSAGES ? from + PAGE_MESSAGES : to, node);
             return JsonObject.builder().put("edits", new JsonArray(edits))
                     .putIfPresent("next", replica.sequenceNumber() < to ? JsonValue.of(replica.sequenceNumber()) : null)
                     .build();
@@ -231,15 +237,16 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     }
 
     /* The operations after a named version have been deleted, so one edit without an author stands for them. */
-    private JsonObject compare(int from, int next, int to) throws X, ProtocolException, HistoryException {
+    private JsonObject compare(int from, int next, int to, @Nullable String node)
+            throws X, ProtocolException, HistoryException {
         ContainerReplica earlier = replicaAt(from);
         ContainerReplica later = replicaAt(next);
         try {
             Comparison comparison = Comparison.of(draftAt(from, from), later);
             BatchChanges batch = ChangeRecorder.apply(earlier, comparison.message());
             requireUsable(earlier, comparison.message());
-            List<JsonValue> changes = new ArrayList<>(json(batch).values());
-            if (!comparison.complete() && !changes.contains(UNDESCRIBED)) {
+            List<JsonValue> changes = new ArrayList<>(json(batch, node).values());
+            if (node == null && !comparison.complete() && !changes.contains(UNDESCRIBED)) {
                 changes.add(UNDESCRIBED);
             }
             JsonObject edit = JsonObject.builder().put("sequenceNumber", next).put("time", Points.time(source, next))
@@ -251,7 +258,8 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         }
     }
 
-    private List<JsonValue> edits(ContainerReplica replica, int last) throws X, ProtocolException, HistoryException {
+    private List<JsonValue> edits(ContainerReplica replica, int last, @Nullable String node)
+            throws X, ProtocolException, HistoryException {
         Authors authors = new Authors();
         int from = replica.sequenceNumber();
         List<JsonValue> edits = new ArrayList<>();
@@ -259,7 +267,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         while (replica.sequenceNumber() < last) {
             for (SequencedMessage message : Points.messages(source, replica.sequenceNumber(), last)) {
                 authors.note(message);
-                JsonArray changes = json(ChangeRecorder.apply(replica, message));
+                JsonArray changes = json(ChangeRecorder.apply(replica, message), node);
                 requireUsable(replica, message);
                 if (changes.size() > 0) {
                     JsonObject edit = JsonObject.builder().put("sequenceNumber", message.sequenceNumber())
@@ -276,14 +284,14 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         return edits;
     }
 
-    private static JsonArray json(BatchChanges batch) {
-        List<JsonValue> changes = new ArrayList<>(batch.changes().size());
-        for (Change change : batch.changes()) {
+    private static JsonArray json(BatchChanges batch, @Nullable String node) {
+        List<JsonValue> changes = new ArrayList<>();
+        for (Change change : node == null ? batch.changes() : NodeChanges.select(batch.changes(), node)) {
             if (!change.part().equals(LinkedParts.MARKS)) {
                 changes.add(json(change));
             }
         }
-        if (batch.refusal() != null) {
+        if (node == null && batch.refusal() != null) {
             changes.add(UNDESCRIBED);
         }
         return new JsonArray(changes);

@@ -40,12 +40,12 @@ public record TextChanges(List<TextEdit> earlier, List<JsonObject> edits, List<T
         Handle text = later.container().handle(string);
         List<TextEdit> contents = string.collaborative().contents();
         List<JsonObject> edits = new ArrayList<>();
-        for (JsonValue next = JsonValue.of(from); next != null;) {
-            JsonObject page = replay.changes(arguments.with("from", next));
+        for (int next = from; next >= 0;) {
+            JsonObject page = replay.changes(next, to, null);
             for (JsonValue edit : page.array("edits").values()) {
                 addChanges(JsonCasts.object(edit, "edit"), text, edits);
             }
-            next = page.get("next");
+            next = page.optionalInteger("next", 0, to, -1);
         }
         return new TextChanges(contents(replay.replicaAt(from).container().resolve(text)), edits, contents);
     }

@@ -28,6 +28,9 @@ public enum HistoryRequest {
     /** The argument that is the last segment of a path which ends with a slash. */
     public static final String VERSION = "version";
 
+    /** The argument that limits changes to one node of a tree. The response repeats it. */
+    public static final String NODE = "node";
+
     /** The prefix of a scope that limits a token to the history since a time. Seconds since 1970 follow. */
     public static final String SINCE = "history:since:";
 

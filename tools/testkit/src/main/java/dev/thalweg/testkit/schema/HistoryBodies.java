@@ -40,7 +40,8 @@ final class HistoryBodies {
                             required("time", NUMBER, "Milliseconds since 1970."),
                             required("user", ref("HistoryUser"), ""),
                             required("changes", ref("StoredChange").list(), "")).list(), "The oldest first."),
-                    optional("next", INTEGER, "Missing on the last page."))),
+                    optional("next", INTEGER, "Missing on the last page."),
+                    optional("node", TEXT, "That of the request."))),
             new Definition("StoredChange", "One effect of an edit.", object(
                     required("part", TEXT, "Empty if no part refers to the data structure."),
                     required("path", TEXT.list(), "Keys and indexes below the part."),

@@ -88,7 +88,8 @@ public final class Routes {
                 "From 1 to 1000. Without it, a page covers 500 to 1500 operations."), null, 200, ref("HistoryPage"));
         add("GET", "/changes", "Returns the first edits between two points.",
                 Map.of("from", "Required: the earlier point, or the member next of the previous page.", "to",
-                        "Required: the later point."),
+                        "Required: the later point.", "node",
+                        "The identifier of the only node whose changes are listed."),
                 null, 200, ref("StoredEdits"));
         add("GET", "/changes/html", "Returns a rich text with its changes between two points.",
                 Map.of("from", "Required: the earlier point.", "to", "Required: the later point.", "text",

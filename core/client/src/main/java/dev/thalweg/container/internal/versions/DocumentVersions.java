@@ -136,8 +136,18 @@ public final class DocumentVersions {
         if (!request.reads() && services.client().mode() == ConnectionMode.READ) {
             outcome.failed(Failure.permanent(403, "this client is read-only"));
         } else {
-            pages(services.service().open(documentId), request, arguments, new ArrayList<>(), outcome);
+            request(services.service().open(documentId), request, arguments, outcome);
         }
+    }
+
+    /** Sends such a request through the service of a document that is open, and so with its token. */
+    public static void request(DocumentService document, HistoryRequest request, JsonObject arguments,
+            Outcome<JsonObject> outcome) {
+        JsonValue node = arguments.get(HistoryRequest.NODE);
+        if (node != null && !(node instanceof JsonString)) {
+            throw new IllegalArgumentException("node must be an identifier, was " + node.toJson());
+        }
+        pages(document, request, arguments, new ArrayList<>(), outcome);
     }
 
     private static void pages(DocumentService document, HistoryRequest request, JsonObject arguments,
@@ -145,6 +155,11 @@ public final class DocumentVersions {
         document.history(request, arguments, Outcome.then(outcome, page -> {
             if (!(page.get("edits") instanceof JsonArray edits)) {
                 outcome.succeeded(page);
+                return;
+            }
+            // For 0.1.0: it ignores the argument, and lists the changes of all nodes.
+            if (arguments.has(HistoryRequest.NODE) && !page.has(HistoryRequest.NODE)) {
+                outcome.failed(Failure.permanent(501, "the service cannot list the changes of a node"));
                 return;
             }
             earlier.addAll(edits.values());

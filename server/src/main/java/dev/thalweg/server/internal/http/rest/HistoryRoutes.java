@@ -65,6 +65,7 @@ public final class HistoryRoutes {
             }
             arguments.put("time", Double.parseDouble(time));
         }
-        return arguments.putIfPresent("text", request.query().get("text")).build();
+        return arguments.putIfPresent("text", request.query().get("text"))
+                .putIfPresent(HistoryRequest.NODE, request.query().get(HistoryRequest.NODE)).build();
     }
 }
