@@ -8,12 +8,11 @@ import { activeElement } from "../internal/focus.js";
 import { starterPath } from "../internal/starter.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { isPresent, watchActivity } from "./activity.js";
-import { entryLink, type Texts } from "./entries.js";
+import { BELL, entryLink, type Texts } from "./entries.js";
 import { Marks } from "./marks.js";
 import { MAX_COUNT, Routes, type Entry, type Failure, type Read, type State } from "./routes.js";
 import type { InboxProperties } from "./types.js";
 
-const BELL = "M8 1.8a4 4 0 0 0-4 4V9l-1.5 2.7h11L12 9V5.8a4 4 0 0 0-4-4zM6.5 13.6a1.7 1.7 0 0 0 3 0";
 const CHANNEL = "thalweg-inbox";
 const POLL_MILLIS = 60_000;
 /* Up to three times as long, so that the bells of all users do not return together. */

@@ -1,7 +1,12 @@
 package dev.thalweg.spring;
 
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.spring.internal.inbox.InboxDefinition;
 import dev.thalweg.spring.internal.inbox.Notification;
+import dev.thalweg.spring.internal.inbox.RunningInbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -10,11 +15,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.springframework.security.core.Authentication;
 
 /**
- * Notifies users of the mentions, comments and suggestions that concern them. Immutable. Declare one as a bean, and put
- * the element {@code thalweg-inbox} into the layout of your pages.
+ * Notifies users of the mentions, comments and suggestions that concern them, and of {@linkplain #notices your own
+ * events}. Immutable. Declare one as a bean, and put the element {@code thalweg-inbox} into the layout of your pages.
  *
  * <pre>
  * &#64;Bean
@@ -33,7 +39,7 @@ import org.springframework.security.core.Authentication;
  * documents. Notifications are deleted after 90 days.
  * <li><b>Exceptions.</b> If the authorizer or the function for pages throws, the entries of that document are left out
  * until it succeeds. They stay unread, and their reminder is tried again every five minutes.
- * <li><b>Connections.</b> The inbox's statements and its calls of these two functions together use at most a third of
+ * <li><b>Connections.</b> The inbox's statements and its calls of your functions together use at most a third of
  * the pool's connections. A bell waits four seconds for them, and then keeps its count and asks again later.
  * <li><b>Earlier comments.</b> At the first start, and after an import, those of the last seven days become unread
  * notifications. Only those of the last day cause reminders.
@@ -62,7 +68,7 @@ public final class Inbox {
      */
     public static Inbox of(String part, BiFunction<String, String, Optional<Page>> pages) {
         return new Inbox(new InboxDefinition(Objects.requireNonNull(part, "part"),
-                Objects.requireNonNull(pages, "pages"), (tenantId, documentId) -> List.of(), null));
+                Objects.requireNonNull(pages, "pages"), (tenantId, documentId) -> List.of(), null, null, null));
     }
 
     /**
@@ -73,7 +79,8 @@ public final class Inbox {
      */
     public Inbox watchers(BiFunction<String, String, ? extends Collection<String>> users) {
         return new Inbox(new InboxDefinition(definition.part(), definition.pages(),
-                Objects.requireNonNull(users, "users"), definition.reminders()));
+                Objects.requireNonNull(users, "users"), definition.reminders(), definition.nodes(),
+                definition.notices()));
     }
 
     /**
@@ -99,7 +106,34 @@ public final class Inbox {
         }
         return new Inbox(new InboxDefinition(definition.part(), definition.pages(), definition.watchers(),
                 new InboxDefinition.Reminders(delay, Objects.requireNonNull(logins, "logins"),
-                        Objects.requireNonNull(send, "send"))));
+                        Objects.requireNonNull(send, "send")),
+                definition.nodes(), definition.notices()));
+    }
+
+    /**
+     * Returns a copy whose entries name and open the node that they are about, such as a card. That is the node of a
+     * thread's target or of a {@link Notice}, or the one with the handle of the text that has the thread, mention or
+     * suggestion. It must be in a tree that is a part of the document.
+     *
+     * <p>For a list or a reminder, the function gets that node and then those around it, until it returns a page. If it
+     * returns none or throws, or if the node is gone, the entry has the page of its document.
+     */
+    public Inbox nodes(NodePages pages) {
+        return new Inbox(new InboxDefinition(definition.part(), definition.pages(), definition.watchers(),
+                definition.reminders(), Objects.requireNonNull(pages, "pages"), definition.notices()));
+    }
+
+    /**
+     * Returns a copy that also shows the notices which the application sends with the bean {@link Notifier}.
+     *
+     * @param words returns the sentence of a notice as plain text, such as "Ada has assigned you this card". It is
+     *              called for each list and reminder, after the authorizer has admitted the user to the document. If it
+     *              returns none, the notice is withdrawn for good, and until then it is counted. If it throws, as it
+     *              should for a key of a later release of the application, the notice is left out and stays unread
+     */
+    public Inbox notices(Function<Notice, Optional<String>> words) {
+        return new Inbox(new InboxDefinition(definition.part(), definition.pages(), definition.watchers(),
+                definition.reminders(), definition.nodes(), Objects.requireNonNull(words, "words")));
     }
 
     /** Returns its settings. Not API. */
@@ -107,7 +141,57 @@ public final class Inbox {
         return definition;
     }
 
-    /** The page on which users see a document. */
+    /** Finds the pages of nodes. See {@link #nodes}. */
+    @FunctionalInterface
+    public interface NodePages {
+        /** Returns the page of a node for a user who may read its document, or nothing if it has none. */
+        Optional<Page> find(String tenantId, String documentId, Node node);
+    }
+
+    /**
+     * A node of a tree that has an identifier, as it is now. Users choose its id and its values, so encode them in a URL.
+     *
+     * @param type   its name with the scope, such as {@code board.Card}
+     * @param fields those that are no objects, arrays or maps, by their stored keys
+     */
+    public record Node(String id, String type, JsonObject fields) {
+        /** Returns the string in a field, or an empty one if the field has none. */
+        public String text(String key) {
+            return fields.get(key) instanceof JsonString text ? text.value() : "";
+        }
+    }
+
+    /**
+     * An event of the application that concerns one user. Each value has at most 256 characters.
+     *
+     * @param nodeId the identifier of the node that the entry {@linkplain #nodes opens}; empty for the whole document
+     * @param key    names the event, such as {@code "assigned 1207 ada"}. Notices are the same if all their values are. It
+     *               is stored, and no erasure reaches it, so it must have only ids and no words of users
+     */
+    public record Notice(String tenantId, String userId, String documentId, String nodeId, String key) {
+        /**
+         * Checks the values.
+         *
+         * @throws IllegalArgumentException if one is too long, or is empty and not the node, or if the document is an
+         *                                  internal one
+         */
+        public Notice {
+            require("tenantId", tenantId, 1);
+            require("userId", userId, 1);
+            require("documentId", ReservedIds.requireOrdinary(documentId), 1);
+            require("nodeId", nodeId, 0);
+            require("key", key, 1);
+        }
+
+        private static void require(String name, String value, int least) {
+            if (Objects.requireNonNull(value, name).length() < least || !RunningInbox.isStorable(value)) {
+                throw new IllegalArgumentException(name + " must have " + least + " to 256 characters, without U+0000"
+                        + " and unpaired surrogates, had " + value.length() + ": " + SafeLog.value(value));
+            }
+        }
+    }
+
+    /** The page on which users see a document or a node. */
     public static final class Page {
         private final String title;
         private final String url;
@@ -169,8 +253,8 @@ public final class Inbox {
     }
 
     /**
-     * The notifications about one thread, or those of one document that have the same reason and no thread. Its texts
-     * come from users, so escape them in HTML.
+     * One notice, the notifications about one thread, or those of one document that have the same reason and no thread.
+     * With {@link #nodes}, the latter are also divided by their texts. Its texts come from users, so escape them in HTML.
      */
     public static final class Entry {
         private final Notification notification;
@@ -180,8 +264,8 @@ public final class Inbox {
         }
 
         /**
-         * Returns {@code mention}, {@code comment}, {@code reply}, {@code resolved}, {@code suggestion} or
-         * {@code decision}. Later releases can add others. A mention outranks later replies.
+         * Returns {@code mention}, {@code comment}, {@code reply}, {@code resolved}, {@code suggestion},
+         * {@code decision} or {@code notice}. Later releases can add others. A mention outranks later replies.
          */
         public String reason() {
             return notification.reason();
@@ -210,14 +294,14 @@ public final class Inbox {
             return notification.url();
         }
 
-        /** Returns the name of the user who has written the comment or resolved the thread; empty like the excerpt. */
+        /** Returns the name of the user who has written the comment or resolved the thread, or an empty string. */
         public String name() {
             return notification.name();
         }
 
         /**
-         * Returns the first 200 characters of the comment. It is empty if there is no thread, or if the document cannot
-         * be read at the moment.
+         * Returns the first 200 characters of the comment, or of the words of a notice. For other entries without a
+         * thread it is empty, and also if the document of a thread cannot be read at the moment.
          */
         public String excerpt() {
             return notification.excerpt();

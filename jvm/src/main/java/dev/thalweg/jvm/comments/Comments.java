@@ -155,9 +155,12 @@ public final class Comments {
 
     /** Returns the comments of a thread, and reads no other part of the document. Not API. */
     public ThreadContent content(String threadId) {
-        return new ThreadContent(ofThread(threadId).stream()
-                .map(each -> new ThreadContent.Written(each.comment(), each.mentions())).toList(),
-                resolution(threadId));
+        List<StoredComment> comments = ofThread(threadId);
+        Handle text = comments.isEmpty() ? null : comments.getFirst().quotation().text();
+        Target target = text == null ? null : Target.read(text);
+        return new ThreadContent(
+                comments.stream().map(each -> new ThreadContent.Written(each.comment(), each.mentions())).toList(),
+                resolution(threadId), text, target == null ? null : target.node());
     }
 
     /** Returns the users whom a comment mentions; none if it has been deleted. */

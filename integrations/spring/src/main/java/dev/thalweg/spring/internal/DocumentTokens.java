@@ -118,6 +118,11 @@ public final class DocumentTokens {
         return tenants == null ? null : tenants.select(requireLogin(user), requested, 403).id();
     }
 
+    /** Returns whether the application has a resolver of tenants. */
+    public boolean hasTenants() {
+        return tenants != null;
+    }
+
     /** Returns what tokens say about a user, in the tenant that {@link #tenant} has returned. */
     public JsonObject user(@Nullable Authentication login, @Nullable String tenantId) throws Refusal {
         Authentication user = requireLogin(login);

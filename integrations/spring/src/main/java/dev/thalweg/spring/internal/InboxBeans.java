@@ -3,6 +3,8 @@ package dev.thalweg.spring.internal;
 import dev.thalweg.embedded.ThalwegTenants;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.spring.Inbox;
+import dev.thalweg.spring.Notifier;
+import dev.thalweg.spring.internal.inbox.NoticeSender;
 import dev.thalweg.spring.internal.inbox.RunningInbox;
 import java.time.InstantSource;
 import javax.sql.DataSource;
@@ -12,6 +14,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** What only an application with an {@link Inbox} gets. */
 @Configuration(proxyBeanMethods = false)
@@ -33,6 +36,11 @@ public final class InboxBeans {
                         id -> all == null ? service.client() : all.get(id).client(), ServiceLifecycle.PHASE + 1,
                         EntityManagers.openInView(context)),
                 InstantSource.system());
+    }
+
+    @Bean
+    Notifier thalwegNotifier(ObjectProvider<RunningInbox> inbox) {
+        return new NoticeSender(SingletonSupplier.of(inbox::getObject));
     }
 
     @Bean

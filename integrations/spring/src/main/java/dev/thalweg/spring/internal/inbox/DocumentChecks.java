@@ -5,9 +5,12 @@ import dev.thalweg.spring.Inbox;
 import dev.thalweg.spring.internal.DocumentTokens;
 import dev.thalweg.spring.internal.DocumentTokens.Refusal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.springframework.security.core.Authentication;
 
 /** Asks the application about the documents of one user's rows, once for each. It serves one request or reminder. */
@@ -30,8 +33,7 @@ final class DocumentChecks {
     }
 
     /** What the checks of all users need. */
-    record Application(DocumentTokens tokens, BiFunction<String, String, Optional<Inbox.Page>> pages,
-            FailureLog failures) {}
+    record Application(DocumentTokens tokens, InboxDefinition inbox, FailureLog failures) {}
 
     private final Application application;
     private final InboxPermits.Caller caller;
@@ -64,11 +66,49 @@ final class DocumentChecks {
         return results.getOrDefault(source, Hidden.NOT_ASKED);
     }
 
+    /** Returns the page of the first of some nodes that has one. A reader of an internal document may read them too. */
+    Optional<Inbox.Page> page(String documentId, List<Inbox.Node> nodes) {
+        Inbox.NodePages nodePages = application.inbox().nodes();
+        if (nodePages == null || nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        return attempt("The inbox names the document " + SafeLog.value(documentId) + " in place of a node",
+                () -> nodes.stream().map(node -> nodePages.find(tenantId, documentId, node)).filter(Optional::isPresent)
+                        .findFirst().orElse(Optional.empty()))
+                .flatMap(Function.identity());
+    }
+
+    /** Returns whether this instance of the application can show notices. */
+    boolean hasNotices() {
+        return application.inbox().notices() != null;
+    }
+
+    /** Returns the answer of the application about a notice in a visible document, or nothing if it has thrown. */
+    Optional<Optional<String>> words(Inbox.Notice notice) {
+        return attempt("The inbox leaves out the notice " + SafeLog.value(notice.key()),
+                () -> Objects.requireNonNull(application.inbox().notices()).apply(notice));
+    }
+
+    private <T> Optional<T> attempt(String consequence, Supplier<T> function) {
+        Optional<T> result = caller.call(() -> {
+            try {
+                return Optional.of(function.get());
+            } catch (Exception e) {
+                application.failures().log(consequence + ", because the application's function has thrown", e);
+                return Optional.empty();
+            }
+        });
+        if (result.isEmpty()) {
+            caller.failed();
+        }
+        return result;
+    }
+
     /* A user with a token for a document could read all this there. */
     private Result ask(Source source) throws Refusal {
         try {
             var _ = application.tokens().decide(login, tenantId, source.storedId());
-            return pages.computeIfAbsent(source.documentId(), id -> application.pages().apply(tenantId, id))
+            return pages.computeIfAbsent(source.documentId(), id -> application.inbox().pages().apply(tenantId, id))
                     .<Result>map(Visible::new).orElse(Hidden.WITHOUT_PAGE);
         } catch (Refusal refusal) {
             if (refusal.failure().code() != 403) {

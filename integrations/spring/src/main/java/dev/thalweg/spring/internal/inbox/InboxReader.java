@@ -10,6 +10,7 @@ import dev.thalweg.spring.internal.inbox.DocumentChecks.Visible;
 import dev.thalweg.spring.internal.inbox.InboxTable.Row;
 import dev.thalweg.spring.internal.inbox.InboxTable.Subject;
 import dev.thalweg.spring.internal.inbox.InboxTable.User;
+import dev.thalweg.spring.internal.inbox.SubjectReader.Found;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,21 +40,24 @@ final class InboxReader {
         }
     }
 
-    private record Key(Source source, String threadId, @Nullable Reason reason) {
+    private record Key(Source source, String place, @Nullable Reason reason, String notice) {
         static Key of(Row row) {
             Subject subject = row.subject();
-            return new Key(subject.source(), subject.threadId(), subject.threadId().isEmpty() ? row.reason() : null);
+            return new Key(subject.source(), subject.place(), subject.isThread() ? null : row.reason(),
+                    row.reason() == Reason.NOTICE ? row.eventId() : "");
         }
     }
 
     final User user;
     private final InboxTable table;
     private final DocumentChecks checks;
-    private final ThreadReader documents;
-    /* The rows whose page or comment is gone. */
+    private final SubjectReader documents;
+    /* The rows whose page, comment or words are gone. */
     private final Set<Row> obsolete = new HashSet<>();
+    /* The notices for whose words the application has thrown. */
+    private final Set<Row> postponed = new HashSet<>();
 
-    InboxReader(InboxTable table, DocumentChecks checks, User user, ThreadReader documents) {
+    InboxReader(InboxTable table, DocumentChecks checks, User user, SubjectReader documents) {
         this.table = table;
         this.checks = checks;
         this.user = user;
@@ -62,7 +67,7 @@ final class InboxReader {
     /** Returns the first groups of some rows that the user may read. Rows reach a user only through this method. */
     List<Group> groups(List<Row> rows, int limit) throws Refusal {
         List<Group> groups = new ArrayList<>();
-        for (List<Row> group : rows.stream()
+        for (List<Row> group : rows.stream().filter(row -> row.reason() != Reason.NOTICE || checks.hasNotices())
                 .collect(Collectors.groupingBy(Key::of, LinkedHashMap::new, Collectors.toList())).values()) {
             if (groups.size() < limit
                     && checks.check(group.getFirst().subject().source()) instanceof Visible(Inbox.Page page)) {
@@ -78,30 +83,58 @@ final class InboxReader {
         return rows.stream().filter(row -> checks.known(row.subject().source()) == reason).toList();
     }
 
-    /** Deletes the rows for which {@link #groups} has found no page, or {@link #entries} no comment. */
+    /** Returns whether {@link #entries} has left out a row that it may show another time. */
+    boolean isPostponed(Row row) {
+        return postponed.contains(row);
+    }
+
+    /** Deletes the rows for which {@link #groups} has found no page, or {@link #entries} no comment or words. */
     void deleteObsolete() {
-        table.deleteRows(user, obsolete);
+        table.withdraw(user, obsolete.stream().filter(row -> row.reason() == Reason.NOTICE).toList());
+        table.deleteRows(user, obsolete.stream().filter(row -> row.reason() != Reason.NOTICE).toList());
         obsolete.clear();
     }
 
     /**
      * Returns the entries of some groups with the present words of their comments, except those whose comments are gone.
      *
-     * @param patience after which no further document is read, and the remaining entries have no words
+     * @param patience after which no further document is read, and the remaining entries have no comments and nodes
      */
     List<Notification> entries(List<Group> groups, Duration patience) {
-        Map<Subject, ThreadContent> threads = documents.read(groups.stream().map(Group::subject)
-                .filter(subject -> !subject.threadId().isEmpty()).toList(), patience);
+        Map<Subject, Found> subjects = documents.read(groups.stream().map(Group::subject).toList(), patience);
         List<Notification> entries = new ArrayList<>();
         for (Group group : groups) {
-            ThreadContent thread = threads.get(group.subject());
+            Found found = subjects.getOrDefault(group.subject(), Found.NOTHING);
+            ThreadContent thread = found.thread();
             List<Row> rows = new ArrayList<>();
             group.rows().forEach(row -> (thread == null || comment(row, thread) != null ? rows : obsolete).add(row));
             if (!rows.isEmpty()) {
-                entries.add(entry(group.page(), rows, thread));
+                Inbox.Page page = checks.page(group.subject().source().documentId(), found.nodes())
+                        .orElse(group.page());
+                if (rows.getFirst().reason() == Reason.NOTICE) {
+                    notice(page, rows.getFirst()).ifPresent(entries::add);
+                } else {
+                    entries.add(entry(page, rows, thread));
+                }
             }
         }
         return entries;
+    }
+
+    private Optional<Notification> notice(Inbox.Page page, Row row) {
+        Subject subject = row.subject();
+        String documentId = subject.source().documentId();
+        Optional<Optional<String>> answer = checks.words(new Inbox.Notice(user.tenantId(), user.id(), documentId,
+                Places.nodeId(subject.place()), subject.commentId()));
+        if (answer.isEmpty()) {
+            postponed.add(row);
+        } else if (answer.get().isEmpty()) {
+            obsolete.add(row);
+        }
+        return answer.flatMap(words -> words)
+                .map(words -> new Notification(row.unread() ? List.of(row.eventId()) : List.of(), row.reason().key(),
+                        documentId, false, page.title(), page.url(), "", excerpt(words),
+                        Instant.ofEpochMilli(row.received())));
     }
 
     /* Returns null if the thread no longer has what the row is about. */
@@ -134,7 +167,7 @@ final class InboxReader {
     }
 
     private static String selecting(String url, Subject subject) {
-        String id = subject.threadId().isEmpty() ? subject.commentId() : subject.threadId();
+        String id = subject.isThread() ? subject.place() : subject.commentId();
         String address = url.split("#", 2)[0];
         return id.isEmpty() ? url : address + (address.contains("?") ? "&" : "?") + "thalweg-thread="
                 + URLEncoder.encode(id, StandardCharsets.UTF_8)

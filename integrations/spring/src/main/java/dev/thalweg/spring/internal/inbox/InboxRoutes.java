@@ -55,7 +55,8 @@ record InboxRoutes(InboxTable background, RunningInbox.Readers readers, FailureL
         // First, because the authorizer is asked about a limited number of documents.
         List<Group> marked = reader.groups(table.unreadIn(reader.user, documents), InboxTable.WINDOW);
         JsonObject.Builder state = JsonObject.builder().put("marks",
-                array(marked.stream().flatMap(group -> group.rows().stream()).map(InboxRoutes::mark)));
+                array(marked.stream().flatMap(group -> group.rows().stream())
+                        .filter(row -> row.reason() != Reason.NOTICE).map(InboxRoutes::mark)));
         List<Row> rows = table.latest(reader.user, true);
         List<Group> unread = reader.groups(rows, InboxReader.MAX_ENTRIES);
         // The time of a row that the user may not read would tell that it exists.

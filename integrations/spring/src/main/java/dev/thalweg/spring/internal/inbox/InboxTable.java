@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -21,13 +22,16 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     static final int WINDOW = 1000;
 
     private static final int MAX_ID = 256;
-    private static final int MAX_THREAD_ID = 1000;
+    private static final int MAX_PLACE = 1000;
     private static final String OF_USER = " where tenant_id = :tenant and user_id = :user";
     private static final String REMINDED = "update thalweg_inbox set claimed = false, remind_at = null" + OF_USER
             + " and claimed = true and remind_at = :until";
+    /* Follows the reason of a row whose place is a text. 0.1.0 would take that for a deleted thread, and delete the row. */
+    private static final String IN_TEXT = "-in-text";
     /* A later release may write other reasons while this one still runs. */
     private static final String SELECT = "select event_id, document_id, internal, thread_id, comment_id, reason,"
-            + " received, unread from thalweg_inbox" + OF_USER + Arrays.stream(Reason.values()).map(Reason::key)
+            + " received, unread from thalweg_inbox" + OF_USER + Arrays.stream(Reason.values())
+                    .flatMap(reason -> Stream.of(reason.key(), reason.key() + IN_TEXT))
                     .collect(Collectors.joining("', '", " and reason in ('", "')"));
 
     /** Creates a thread-safe one, whose statements wait as long as it takes. */
@@ -45,13 +49,22 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     /**
      * What a notification is about.
      *
-     * @param threadId  empty for a suggestion, a decision and a mention in a text
-     * @param commentId or the id of a new suggestion; otherwise empty
+     * @param place     one of the {@link Places}
+     * @param commentId or the id of a new suggestion, or the key of a notice; otherwise empty
      */
-    record Subject(Source source, String threadId, String commentId) {
+    record Subject(Source source, String place, String commentId) {
+        boolean isThread() {
+            return Places.isThread(place);
+        }
+
+        /** Returns the id of its thread, or an empty string. */
+        String threadId() {
+            return isThread() ? place : "";
+        }
+
         /* Clients choose the ids. A statement that fails for one would block all later events of the document. */
         boolean fits() {
-            return isStorable(source.documentId(), MAX_ID) && isStorable(threadId, MAX_THREAD_ID)
+            return isStorable(source.documentId(), MAX_ID) && isStorable(place, MAX_PLACE)
                     && isStorable(commentId, MAX_ID);
         }
     }
@@ -79,7 +92,7 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
                       comment_id, reason, received, unread, remind_at, claimed)
                     values (:tenant, :user, :event, :document, :internal, :thread, :comment, :reason, :received, true,
                       :remindAt, false)""").params(parameters(subject)).param("event", row.eventId())
-                    .param("reason", row.reason().key()).param("received", row.received())
+                    .param("reason", stored(row.reason(), subject)).param("received", row.received())
                     .param("remindAt", remindAt, Types.BIGINT).update());
         } catch (DuplicateKeyException repeated) {
             // An event can arrive again.
@@ -100,7 +113,7 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
         List<String> users = except.stream().filter(InboxTable::isStorable).toList();
         deleteWhere(tenantId, subject,
                 "comment_id = :comment and reason = :reason" + (users.isEmpty() ? "" : " and user_id not in (:users)"),
-                Map.of("reason", reason.key(), "users", users));
+                Map.of("reason", stored(reason, subject), "users", users));
     }
 
     private void deleteWhere(String tenantId, Subject subject, String condition, Map<String, ?> values) {
@@ -124,6 +137,16 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     void deleteRows(User user, Collection<Row> rows) {
         if (!rows.isEmpty()) {
             update(user, "delete from thalweg_inbox" + OF_USER + " and event_id in (:ids)",
+                    Map.of("ids", ids(rows)));
+        }
+    }
+
+    /** Hides notices for good. Their rows stay, so that sending them again has no effect. */
+    void withdraw(User user, Collection<Row> rows) {
+        if (!rows.isEmpty()) {
+            update(user,
+                    "update thalweg_inbox set reason = 'withdrawn', thread_id = '', comment_id = '', unread = false,"
+                            + " remind_at = null, claimed = false" + OF_USER + " and event_id in (:ids)",
                     Map.of("ids", ids(rows)));
         }
     }
@@ -218,12 +241,17 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
 
     private static Map<String, ?> parameters(Subject subject) {
         return Map.of("document", subject.source().documentId(), "internal", subject.source().internal(), "thread",
-                subject.threadId(), "comment", subject.commentId());
+                subject.place(), "comment", subject.commentId());
+    }
+
+    private static String stored(Reason reason, Subject subject) {
+        return reason.key() + (Places.isText(subject.place()) ? IN_TEXT : "");
     }
 
     private static Row row(ResultSet row) throws SQLException {
         return new Row(row.getString(1),
                 new Subject(new Source(row.getString(2), row.getBoolean(3)), row.getString(4), row.getString(5)),
-                Reason.valueOf(row.getString(6).toUpperCase(Locale.ROOT)), row.getLong(7), row.getBoolean(8));
+                Reason.valueOf(row.getString(6).replace(IN_TEXT, "").toUpperCase(Locale.ROOT)), row.getLong(7),
+                row.getBoolean(8));
     }
 }

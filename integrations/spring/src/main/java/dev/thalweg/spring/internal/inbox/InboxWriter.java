@@ -1,14 +1,18 @@
 package dev.thalweg.spring.internal.inbox;
 
+import dev.thalweg.dds.Handle;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.jvm.comments.ReviewEvent;
 import dev.thalweg.jvm.comments.ReviewEvents;
+import dev.thalweg.spring.Inbox;
 import dev.thalweg.spring.internal.inbox.InboxTable.Row;
 import dev.thalweg.spring.internal.inbox.InboxTable.Subject;
 import dev.thalweg.spring.internal.inbox.InboxTable.User;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,8 +21,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Decides who is notified of what. It checks no access, because that can be granted after a mention. Thread-safe. */
 final class InboxWriter {
@@ -44,7 +50,7 @@ final class InboxWriter {
     Projection<?> projection(String name, String part, Predicate<String> documents) {
         return ReviewEvents.of(name, part, documents).since(clock.instant().minus(MAX_AGE))
                 .onComment(this::commented).onMention(this::mentioned).onResolved(this::resolved)
-                .onSuggestion(event -> add(event, Reason.SUGGESTION, subject(event, "", event.suggestionId()),
+                .onSuggestion(event -> add(event, Reason.SUGGESTION, inText(event, event.text(), event.suggestionId()),
                         watchers(event), event.author().id()))
                 .onDecision(this::decided).onEdited(this::edited).onDeleted(this::deleted)
                 .onReopened(event -> table.deleteReason(event.tenantId(), subject(event, event.thread().id(), ""),
@@ -66,7 +72,8 @@ final class InboxWriter {
         CommentThread thread = event.thread();
         Comment comment = event.comment();
         add(event, Reason.MENTION,
-                subject(event, thread == null ? "" : thread.id(), comment == null ? "" : comment.id()),
+                thread == null || comment == null ? inText(event, event.text(), "")
+                        : subject(event, thread.id(), comment.id()),
                 List.of(event.mentioned().id()), comment == null ? "" : comment.author().id());
     }
 
@@ -78,8 +85,12 @@ final class InboxWriter {
     }
 
     private void decided(ReviewEvent.Decided event) {
-        table.deleteReason(event.tenantId(), subject(event, "", event.suggestionId()), Reason.SUGGESTION, List.of());
-        add(event, Reason.DECISION, subject(event, "", ""), List.of(event.author().id()), "");
+        // The application may have had pages for nodes when the suggestion was made, or none.
+        for (String place : List.of("", event.text().path())) {
+            table.deleteReason(event.tenantId(), subject(event, place, event.suggestionId()), Reason.SUGGESTION,
+                    List.of());
+        }
+        add(event, Reason.DECISION, inText(event, event.text(), ""), List.of(event.author().id()), "");
     }
 
     private void edited(ReviewEvent.Edited event) {
@@ -105,17 +116,43 @@ final class InboxWriter {
         if (event.time().isBefore(now.minus(MAX_AGE))) {
             return;
         }
-        Row row = new Row(event.id(), subject, reason,
-                latest.updateAndGet(before -> Math.max(before + 1, now.toEpochMilli())), true);
-        InboxDefinition.Reminders reminders = inbox.reminders();
-        Long remindAt = reminders == null || event.time().isBefore(now.minus(MAX_AGE_TO_REMIND)) ? null
-                : now.plus(reminders.delay()).toEpochMilli();
+        Row row = row(event.id(), subject, reason, now);
+        Long remindAt = event.time().isBefore(now.minus(MAX_AGE_TO_REMIND)) ? null : remindAt(now);
         List<String> others = List.of("", event.user().id(), author, backend);
         users.stream().filter(user -> !others.contains(user))
                 .forEach(user -> table.add(new User(event.tenantId(), user), row, remindAt));
     }
 
-    private static Subject subject(ReviewEvent event, String threadId, String commentId) {
-        return new Subject(Source.of(event.documentId()), threadId, commentId);
+    /** Stores a notice, unless its user has it already. */
+    void add(Inbox.Notice notice) {
+        Instant now = clock.instant();
+        String event = JsonArray.ofStrings(List.of("notice", notice.documentId(), notice.nodeId(), notice.key()))
+                .toJson();
+        table.add(new User(notice.tenantId(), notice.userId()),
+                row(UUID.nameUUIDFromBytes(event.getBytes(StandardCharsets.UTF_8)).toString(),
+                        new Subject(new Source(notice.documentId(), false), Places.ofNode(notice.nodeId()),
+                                notice.key()),
+                        Reason.NOTICE, now),
+                remindAt(now));
+    }
+
+    private Row row(String eventId, Subject subject, Reason reason, Instant now) {
+        return new Row(eventId, subject, reason,
+                latest.updateAndGet(before -> Math.max(before + 1, now.toEpochMilli())), true);
+    }
+
+    private @Nullable Long remindAt(Instant now) {
+        InboxDefinition.Reminders reminders = inbox.reminders();
+        return reminders == null ? null : now.plus(reminders.delay()).toEpochMilli();
+    }
+
+    /* Without pages for nodes, the entries of all texts would look alike, so they stay one. */
+    private Subject inText(ReviewEvent event, Handle text, String suggestionId) {
+        Subject subject = subject(event, text.path(), suggestionId);
+        return inbox.nodes() != null && subject.fits() ? subject : subject(event, "", suggestionId);
+    }
+
+    private static Subject subject(ReviewEvent event, String place, String commentId) {
+        return new Subject(Source.of(event.documentId()), place, commentId);
     }
 }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** Why a user is notified. */
 enum Reason {
-    MENTION, COMMENT, REPLY, RESOLVED, SUGGESTION, DECISION;
+    MENTION, COMMENT, REPLY, RESOLVED, SUGGESTION, DECISION, NOTICE;
 
     /** Returns how the table, the routes and the API name it. */
     String key() {

@@ -85,7 +85,8 @@ record ReminderSender(Reminders settings, InboxTable table, RunningInbox.Readers
         List<Group> groups = reader.groups(rows, InboxReader.MAX_ENTRIES);
         List<Notification> entries = reader.entries(groups, READING_LIMIT);
         reader.deleteObsolete();
-        return new Content(entries, Stream.concat(groups.stream().flatMap(group -> group.rows().stream()),
+        return new Content(entries, Stream.concat(
+                groups.stream().flatMap(group -> group.rows().stream()).filter(row -> !reader.isPostponed(row)),
                 reader.hidden(rows, DocumentChecks.Hidden.REFUSED).stream()).toList());
     }
 }

@@ -6,6 +6,7 @@ import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.Inbox;
 import dev.thalweg.spring.internal.DocumentTokens;
 import dev.thalweg.spring.internal.DocumentTokens.Refusal;
 import dev.thalweg.spring.internal.PageFeature;
@@ -49,8 +50,8 @@ public final class RunningInbox implements PageFeature, SmartInitializingSinglet
         this.starter = starter;
         table = new InboxTable(new InboxDatabase(source));
         writer = new InboxWriter(inbox, table, starter.backend(), clock);
-        type = ThreadReader.type(inbox.part());
-        application = new DocumentChecks.Application(starter.tokens(), inbox.pages(), new FailureLog());
+        type = SubjectReader.type(inbox.part());
+        application = new DocumentChecks.Application(starter.tokens(), inbox, new FailureLog());
         InboxDefinition.Reminders reminders = inbox.reminders();
         tasks = new InboxTasks(
                 reminders == null ? null : new ReminderSender(reminders, table, this::reader, starter.openInView()),
@@ -70,12 +71,40 @@ public final class RunningInbox implements PageFeature, SmartInitializingSinglet
 
     /** Returns the projection for internal documents. */
     public Projection<?> internal() {
-        return writer.projection("thalweg-inbox-internal", ThreadReader.INTERNAL_PART, Internal.documents(id -> true));
+        return writer.projection("thalweg-inbox-internal", SubjectReader.INTERNAL_PART, Internal.documents(id -> true));
     }
 
     @Override
     public List<Route> routes() {
         return new InboxRoutes(table, this::reader, new FailureLog()).list();
+    }
+
+    /** Returns whether an id fits into the table. */
+    public static boolean isStorable(String id) {
+        return InboxTable.isStorable(id);
+    }
+
+    String onlyTenant() {
+        if (starter.tokens().hasTenants()) {
+            throw new IllegalStateException(
+                    "the application has a TenantResolver, so send an Inbox.Notice with a tenant");
+        }
+        return starter.tenantId();
+    }
+
+    /** Returns the writer, or throws if no user could ever see a notice. */
+    InboxWriter writerFor(Inbox.Notice notice) {
+        if (inbox.notices() == null) {
+            throw new IllegalStateException("the Inbox bean has no words for notices; add them with Inbox.notices");
+        }
+        if (starter.tokens().hasTenants()) {
+            // It throws for an unknown tenant.
+            ThalwegClient _ = starter.clients().apply(notice.tenantId());
+        } else if (!notice.tenantId().equals(starter.tenantId())) {
+            throw new IllegalArgumentException(
+                    "the tenant must be " + starter.tenantId() + ", was " + notice.tenantId());
+        }
+        return writer;
     }
 
     /** Admits users to their inboxes. */
@@ -90,7 +119,7 @@ public final class RunningInbox implements PageFeature, SmartInitializingSinglet
     private InboxReader reader(InboxTable rows, Authentication login, @Nullable String requested) throws Refusal {
         User user = rows.caller().call(() -> user(login, requested));
         return new InboxReader(rows, new DocumentChecks(application, rows.caller(), login, user.tenantId()), user,
-                new ThreadReader(() -> starter.clients().apply(user.tenantId()), type));
+                new SubjectReader(() -> starter.clients().apply(user.tenantId()), type, inbox.nodes() != null));
     }
 
     private User user(Authentication login, @Nullable String requested) throws Refusal {

@@ -5,6 +5,7 @@ import static dev.thalweg.spring.internal.inbox.Office.change;
 import static dev.thalweg.spring.internal.inbox.Office.edit;
 import static dev.thalweg.spring.internal.inbox.Office.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.Author;
@@ -12,6 +13,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.jvm.comments.internal.ImportedThread;
 import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.spring.Notifier;
 import dev.thalweg.spring.internal.inbox.Office.Plan;
 import dev.thalweg.spring.internal.rows.DatabaseServer;
 import dev.thalweg.text.TextEdit;
@@ -136,6 +138,15 @@ class H2InboxTest extends InboxContract {
         }
         assertThat(office.count("bo")).isPositive();
         assertThat(settings.questions).hasValue(100);
+    }
+
+    @Test
+    void anInstanceWithoutWordsLeavesNoticesToOthers() throws Exception {
+        insert(id, "notice");
+        assertThat(office.list("bo")).isEmpty();
+        assertThat(office.rows("reason = 'notice' and unread")).isOne();
+        assertThatThrownBy(() -> office.context.getBean(Notifier.class).send("bo", id, "", "assigned"))
+                .hasMessageContaining("Inbox.notices");
     }
 
     private void insert(String document, String reason) {

@@ -15,6 +15,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
 import dev.thalweg.spring.Inbox;
+import dev.thalweg.spring.Notifier;
 import dev.thalweg.spring.TenantResolver;
 import dev.thalweg.spring.ThalwegAutoConfiguration;
 import dev.thalweg.spring.internal.inbox.Office.Plan;
@@ -75,6 +76,7 @@ class InboxInstallationsTest {
 
     @Test
     void tenantsHaveInboxesOfTheirOwn(@TempDir Path folder) throws Exception {
+        settings.options = inbox -> inbox.notices(notice -> Optional.of("In the " + notice.tenantId()));
         try (Office office = new Office(settings, Tenants.class, "jdbc:h2:mem:tenants", "thalweg.embedded.port=0",
                 "thalweg.embedded.data=" + folder)) {
             ThalwegTenants tenants = office.context.getBean(ThalwegTenants.class);
@@ -103,6 +105,14 @@ class InboxInstallationsTest {
             office.remindNow();
             assertThat(settings.reminded()).containsExactly("bo[@bo @cem @dan In the south]");
             assertThat(settings.reminders.getFirst().tenantId()).isEqualTo("south");
+
+            Notifier notifier = office.context.getBean(Notifier.class);
+            notifier.send(new Inbox.Notice("south", "bo", "plan", "", "assigned"));
+            assertThat(office.list("bo", "tenant=south")).contains("* notice  In the south");
+            assertThatThrownBy(() -> notifier.send("bo", "plan", "", "assigned"))
+                    .hasMessageContaining("TenantResolver");
+            assertThatThrownBy(() -> notifier.send(new Inbox.Notice("east", "bo", "plan", "", "assigned")))
+                    .hasMessageContaining("east");
 
             ByteArrayOutputStream export = new ByteArrayOutputStream();
             tenants.get("north").exportTo(export);

@@ -34,6 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -88,6 +89,7 @@ final class Office implements AutoCloseable {
         final List<Inbox.Reminder> reminders = new CopyOnWriteArrayList<>();
         final AtomicInteger questions = new AtomicInteger();
         volatile Consumer<Inbox.Reminder> beforeSending = reminder -> {};
+        UnaryOperator<Inbox> options = inbox -> inbox;
         Duration delay = Duration.ofHours(1);
 
         DocumentAuthorizer authorizer(String prefix) {
@@ -130,7 +132,7 @@ final class Office implements AutoCloseable {
 
         @Bean
         Inbox inbox(Settings settings, UserDetailsService users) {
-            return Inbox.of("comments", settings::page)
+            return settings.options.apply(Inbox.of("comments", settings::page))
                     .watchers((tenant, id) -> settings.watchers.getOrDefault(id, List.of()))
                     .remind(settings.delay, (tenant, id) -> Optional.of(UsernamePasswordAuthenticationToken
                             .authenticated(users.loadUserByUsername(id), "", List.of())), reminder -> {
