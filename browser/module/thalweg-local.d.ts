@@ -164,6 +164,11 @@ export class TextDocument {
     /** Ends the current undo step: later edits are undone separately. */
     stopCapturing(): void;
     /**
+     * Runs a synchronous function whose edits belong to no step, also if it throws. What could be redone still can, and undo treats
+     * them like the edits of another replica.
+     */
+    editWithoutUndo<R>(edits: () => R extends PromiseLike<unknown> ? never : R): R;
+    /**
      * Undoes the latest step of this replica. Edits of other replicas are never undone.
      *
      * @returns the resulting change of the text
@@ -423,6 +428,15 @@ export abstract class Editable<Change> {
     readonly canRedo: boolean;
     /** Ends the current undo step now. */
     stopCapturing(): void;
+    /** Makes all edits from now on one step, until {@link endUndoStep}, an undo, a redo or the next call of this method. */
+    beginUndoStep(): void;
+    /** The same as {@link stopCapturing}. */
+    endUndoStep(): void;
+    /**
+     * Runs a synchronous function whose edits belong to no step, also if it throws. What could be redone still can, and undo treats
+     * them like the edits of another replica.
+     */
+    editWithoutUndo<R>(edits: () => R extends PromiseLike<unknown> ? never : R): R;
     /** @returns whether anything was undone */
     undo(): boolean;
     /** @returns whether anything was redone */

@@ -986,6 +986,19 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      */
     edit<R>(edits: () => R extends PromiseLike<unknown> ? never : R): R;
     /**
+     * Like {@link edit}, but makes no step in the stack of the document or of an {@link UndoRedoStackManager}, and neither do the edits
+     * that listeners make meanwhile. What could be redone still can, and undo treats these edits like those of another user. Inside
+     * `Tree.runTransaction`, it cannot edit that tree.
+     */
+    editWithoutUndo<R>(edits: () => R extends PromiseLike<unknown> ? never : R): R;
+    /**
+     * Makes all edits from now on one step of {@link undo}, as for a drag. The step ends with {@link endUndoStep}, an undo, a redo or
+     * the next call of this method. Each edit is still sent at once, and one that is returned leaves the step alone.
+     */
+    beginUndoStep(): void;
+    /** Ends the step of {@link beginUndoStep}. Does nothing if none is open. */
+    endUndoStep(): void;
+    /**
      * Iterates over the initial objects: now, and again after each change, until the document is closed.
      *
      * ```ts
@@ -1728,6 +1741,9 @@ export class UndoRedoStackManager implements Emitter<{ changed: { canUndo: boole
     track(structure: SharedMap | SharedDirectory | SharedCell | SharedCounter | SharedCounterMap | SharedRegisterMap): () => void;
     readonly canUndo: boolean;
     readonly canRedo: boolean;
+    /** Like {@link Container.beginUndoStep}, for this stack. */
+    beginUndoStep(): void;
+    endUndoStep(): void;
     undoOperation(): UndoOutcome;
     redoOperation(): UndoOutcome;
     /** Removes all steps. */

@@ -161,6 +161,22 @@ public interface SharedDocument<T> extends Shared<T> {
     /** Returns whether there is a connection; {@link ConnectionState#CLOSED} after the document was closed. */
     ConnectionState connectionState();
 
+    /**
+     * Makes all edits from now on one step of undo, as for a drag, whichever thread makes them. The step ends with
+     * {@link #endUndoStep}, {@link #undo}, {@link #redo}, the next call of this method, or when the document is loaded again. Each
+     * edit is still sent at once, and one that is returned leaves the step alone.
+     */
+    void beginUndoStep();
+
+    /** Ends the step of {@link #beginUndoStep}. Does nothing if none is open. */
+    void endUndoStep();
+
+    /**
+     * Like {@link #edit}, but makes no step of undo, and neither do the edits that listeners make meanwhile. What could be redone
+     * still can, and undo treats these edits like those of another user.
+     */
+    void editWithoutUndo(Consumer<? super T> edits);
+
     /** Returns whether there is an edit to {@link #undo}. Other clients may have overwritten all of it since. */
     boolean canUndo();
 
@@ -168,7 +184,8 @@ public interface SharedDocument<T> extends Shared<T> {
     boolean canRedo();
 
     /**
-     * Undoes the latest call of {@link #edit} in this client that is not undone. What other clients wrote since stays.
+     * Undoes the latest step of this client that is not undone: a call of {@link #edit}, or all since {@link #beginUndoStep}. What
+     * other clients wrote since stays.
      *
      * @return whether anything was undone
      */

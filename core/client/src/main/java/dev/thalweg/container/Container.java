@@ -303,6 +303,14 @@ public interface Container {
     /** Runs edits like {@link #runTransaction(Runnable)} and returns their result. */
     <T extends @Nullable Object> T runTransaction(Supplier<T> edits);
 
+    /**
+     * Runs a {@linkplain #runTransaction(Runnable) transaction} that is no step of undo, and neither are the edits that listeners
+     * make meanwhile. What could be redone still can, and undo treats its edits like those of another user.
+     *
+     * @throws IllegalStateException if the container is closed, or for an edit of a tree during that tree's own transaction
+     */
+    void editWithoutUndo(Runnable edits);
+
     /** Returns a number that identifies the current outermost transaction, or 0 outside of transactions. */
     int transaction();
 

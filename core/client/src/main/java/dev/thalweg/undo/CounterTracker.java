@@ -22,6 +22,9 @@ final class CounterTracker extends Tracker<CounterOperation> {
 
     @Override
     PendingEdit record(CounterOperation operation) {
+        if (manager.offStack()) {
+            return new PendingEdit();
+        }
         Increment increment = new Increment(switch (operation) {
             case CounterOperation.Increment by -> (long) by.amount();
         });

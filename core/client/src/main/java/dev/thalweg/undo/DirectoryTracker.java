@@ -56,8 +56,13 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
                 forEachIn(clear.path(), history -> locations.add(history.location));
                 yield pendingClear(clear.path(), locations);
             }
-            case DirectoryOperation.CreateSubDirectory create -> new PendingPart(manager.step(),
-                    new CreationPart(create.path(), create.name()));
+            case DirectoryOperation.CreateSubDirectory create -> {
+                if (manager.offStack()) {
+                    share(create);
+                    yield new PendingEdit();
+                }
+                yield new PendingPart(manager.step(), new CreationPart(create.path(), create.name()));
+            }
             case DirectoryOperation.DeleteSubDirectory delete -> new PendingDeletion(manager.step(),
                     new DeletionPart(delete.path(), delete.name()));
         };
@@ -109,16 +114,19 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
             case DirectoryOperation.Set set -> remote(location(set.path(), set.key()), set.value());
             case DirectoryOperation.Delete delete -> remote(location(delete.path(), delete.key()), null);
             case DirectoryOperation.Clear clear -> forEachIn(clear.path(), history -> remote(history, null));
-            case DirectoryOperation.CreateSubDirectory create -> {
-                CreationPart part = created.get(join(create.path(), create.name()));
-                if (part != null) {
-                    part.shared = true;
-                }
-            }
+            case DirectoryOperation.CreateSubDirectory create -> share(create);
             case DirectoryOperation.DeleteSubDirectory delete -> deleted(delete.path(), delete.name());
         }
         if (restored) {
             forEachIn(operation.path(), this::repair);
+        }
+    }
+
+    /* Keeps an undo from deleting a directory that has also been created by an edit which it must keep. */
+    private void share(DirectoryOperation.CreateSubDirectory create) {
+        CreationPart part = created.get(join(create.path(), create.name()));
+        if (part != null) {
+            part.shared = true;
         }
     }
 
@@ -378,6 +386,8 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         @Override
         void completed() {
             deletions.remove(this);
+            // The undo of the deletion brings the earlier writes back, so later ones do not supersede them.
+            deleted.tops.keySet().forEach(history -> history.acknowledged = null);
         }
 
         @Override

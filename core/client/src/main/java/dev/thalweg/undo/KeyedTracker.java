@@ -57,6 +57,11 @@ import org.jspecify.annotations.Nullable;
  * The repair may override an even newer write, which its author may repair in turn. If two clients undo concurrently,
  * this could continue forever. After MAX_REPAIRS repairs, only the client with the smaller client id continues.
  *
+ * A write that stays off the stacks has no part, so it covers the earlier ones like a remote write.
+ *
+ * In a step of several turns, each turn has a write of its own, because it can be rejected alone. Once it is acknowledged,
+ * it takes the place of the previous one.
+ *
  * A history exists while a step or a pending edit refers to it. A clear writes all keys, including those without a
  * history. If such a key gets a history while clears are pending, their writes are added to it.
  */
@@ -97,6 +102,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
     final class PendingWrites extends PendingEdit {
         private final List<HistoryChange> changes = new ArrayList<>(1);
         private final @Nullable Step step;
+        private final int turn;
         /** The cleared scope, or null if this is not a clear, or that scope is gone. */
         private @Nullable String scope;
         /** For an undo or redo, the top of the history that it has left. */
@@ -104,6 +110,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
 
         PendingWrites(@Nullable Step step) {
             this.step = step;
+            turn = step == null ? 0 : step.turn;
         }
 
         private boolean clears(String location) {
@@ -124,7 +131,8 @@ abstract class KeyedTracker<O> extends Tracker<O> {
             }
             Write write = new Write(null, step.undone ? below : history.top, step);
             write.operation = operation;
-            Part added = step.released ? null : add(step, history, write);
+            write.turn = turn;
+            Part added = add(step, history, write);
             changes.add(new HistoryChange(history, write, added, history.top));
             if (!step.undone) {
                 history.top = write;
@@ -147,6 +155,11 @@ abstract class KeyedTracker<O> extends Tracker<O> {
             for (HistoryChange change : changes) {
                 if (change.write != null && change.write.operation == operation) {
                     change.write.operation = null;
+                }
+                if (step != null && step.released && change.write != null) {
+                    change.write.below = null;
+                } else if (step != null && step.compacts && change.part != null) {
+                    change.part.completed(step);
                 }
                 change.history.pending--;
                 repair(change.history);
@@ -258,6 +271,18 @@ abstract class KeyedTracker<O> extends Tracker<O> {
             history.repairs = 0;
             writeTop(history, redone, from);
             return null;
+        }
+
+        /* If another write is between the two, no undo can reach the earlier one. */
+        @Override
+        void completed(Step step) {
+            if (history.acknowledged instanceof KeyedTracker<?>.UndoableWrite earlier && earlier.write.step == step) {
+                if (Write.remaining(write.below) == earlier.write) {
+                    write.below = earlier.write.below;
+                }
+                step.supersede(earlier);
+            }
+            history.acknowledged = this;
         }
 
         @Override
@@ -475,18 +500,22 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         Write top = history.top;
         history.restoredByUndo = false;
         history.repairs = 0;
-        if (top.step == step) {
+        if (top.step == step && top.turn == writes.turn) {
             writes.changes.add(new HistoryChange(history, top, null, top));
             top.value = value;
         } else {
             Write write = new Write(value, top, step);
+            write.turn = writes.turn;
             writes.part = add(step, history, write);
             writes.changes.add(new HistoryChange(history, write, writes.part, top));
             history.top = write;
         }
     }
 
-    private Part add(Step step, WriteHistory history, Write write) {
+    private @Nullable Part add(Step step, WriteHistory history, Write write) {
+        if (step.released) {
+            return null;
+        }
         Part part = new UndoableWrite(history, write);
         step.parts.add(part);
         history.references++;

@@ -10,6 +10,8 @@ abstract class Part {
     final String what;
     /** Whether its edit, or an undo or redo of it, was withdrawn. */
     boolean withdrawn;
+    /** See {@link Step#supersede}. */
+    boolean superseded;
 
     Part(Tracker<?> tracker, String what) {
         this.tracker = tracker;
@@ -43,6 +45,9 @@ abstract class Part {
     boolean isBlocked() {
         return false;
     }
+
+    /** Called when the operation of a {@link PendingPart} is no longer pending, if its step {@link Step#compacts}. */
+    void completed(Step step) {}
 
     /** Called when the part's step has been removed from the undo and redo stacks. */
     void forget() {}

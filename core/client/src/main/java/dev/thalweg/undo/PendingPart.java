@@ -13,6 +13,13 @@ final class PendingPart extends Tracker.PendingEdit {
     }
 
     @Override
+    void completed() {
+        if (step.compacts && !added.withdrawn) {
+            added.completed(step);
+        }
+    }
+
+    @Override
     void rolledBack() {
         added.tracker.manager.removePart(step, added);
     }

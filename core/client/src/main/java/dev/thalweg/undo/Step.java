@@ -4,9 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A group of edits that are undone together: a call, a transaction, or a run of typing. */
+/** A group of edits that are undone together: a call, a transaction, a run of typing, or what the application has chosen. */
 final class Step {
-    final int transaction;
+    /** The number of its latest transaction, or 0. */
+    int transaction;
+    /** Counts the edits that have joined it while it was open. The service can reject each of them by itself. */
+    int turn;
+    /** Whether it has been open, and has not been undone. Its acknowledged writes then replace the earlier ones. */
+    boolean compacts;
     final List<Part> parts = new ArrayList<>();
     /** What the edits of an editor or a call must have in common to join this step, or null if none can. */
     @Nullable
@@ -19,6 +24,7 @@ final class Step {
     boolean forgotten;
     /** Whether that is final. Until then, the rollback of a transaction can bring it back. */
     boolean released;
+    private int superseded;
 
     /**
      * Creates an empty step.
@@ -27,6 +33,43 @@ final class Step {
      */
     Step(int transaction) {
         this.transaction = transaction;
+    }
+
+    /** Returns the step of an edit that stays off the stacks. */
+    static Step offStack() {
+        Step step = new Step(0);
+        step.forget();
+        return step;
+    }
+
+    /** Notes that a later part undoes all that one would. Such parts are removed together, in constant time for each. */
+    void supersede(Part part) {
+        part.superseded = true;
+        if (++superseded * 2 > parts.size()) {
+            removeSuperseded();
+        }
+    }
+
+    /** Compacts the step for the last time. Pending undos refer to its parts from now on. */
+    void seal() {
+        if (compacts) {
+            new ArrayList<>(parts).forEach(part -> part.tracker.compact());
+            removeSuperseded();
+            compacts = false;
+        }
+    }
+
+    private void removeSuperseded() {
+        List<Part> all = new ArrayList<>(parts);
+        parts.clear();
+        superseded = 0;
+        for (Part part : all) {
+            if (part.superseded) {
+                part.forget();
+            } else {
+                parts.add(part);
+            }
+        }
     }
 
     /** Returns whether restores have reverted all of the step. */
@@ -53,6 +96,7 @@ final class Step {
     void forget() {
         forgotten = true;
         released = true;
+        compacts = false;
         parts.forEach(Part::forget);
         parts.clear();
     }

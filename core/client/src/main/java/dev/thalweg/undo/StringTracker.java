@@ -29,7 +29,8 @@ final class StringTracker extends Tracker<StringOperation> implements DocumentUn
         boolean grouped = fromEditor && !manager.inTransaction();
         // Listeners run during the submission. Their edits are ordinary edits of the application.
         fromEditor = false;
-        if ((grouped && group == null) || operation.movesAnchor() || currentEdit.context().editorUndoes()) {
+        if ((grouped && group == null) || operation.movesAnchor() || currentEdit.context().editorUndoes()
+                || manager.offStack()) {
             return new PendingEdit();
         }
         Step step = grouped && group != null ? manager.step(group) : step();

@@ -147,6 +147,9 @@ final class TallyTracker extends Tracker<OrMapOperation> {
 
     @Override
     PendingEdit record(OrMapOperation operation) {
+        if (manager.offStack()) {
+            return offStack(operation);
+        }
         String key = operation.key();
         return switch (operation) {
             case OrMapOperation.Increment increment -> part(new Add(key, (long) increment.amount()));
@@ -163,15 +166,39 @@ final class TallyTracker extends Tracker<OrMapOperation> {
             return;
         }
         boolean first = state.remoteCount == state.remoteCountAtRestore;
-        state.remoteCount++;
-        if (operation instanceof OrMapOperation.Increment increment && increment.isReset()) {
-            state.remoteResets++;
-        }
+        count(state, operation, 1);
         // The other client removed the key that it saw. A pending undo that adds the key again must not preserve it.
         if (operation instanceof OrMapOperation.Remove && state.pendingRestores > 0 && first
                 && present(operation.key())) {
             String key = operation.key();
             channel.driver().afterThisMessage(() -> perform(new PendingEdit(), () -> map.remove(key)));
+        }
+    }
+
+    /* Counts an operation like a remote one, unless it is taken back. */
+    private PendingEdit offStack(OrMapOperation made) {
+        KeyState state = keys.get(made.key());
+        if (state == null) {
+            return new PendingEdit();
+        }
+        count(state, made, 1);
+        return new PendingEdit() {
+            @Override
+            void rolledBack() {
+                count(state, made, -1);
+            }
+
+            @Override
+            void withdrawn() {
+                rolledBack();
+            }
+        };
+    }
+
+    private static void count(KeyState state, OrMapOperation operation, int more) {
+        state.remoteCount += more;
+        if (operation instanceof OrMapOperation.Increment increment && increment.isReset()) {
+            state.remoteResets += more;
         }
     }
 

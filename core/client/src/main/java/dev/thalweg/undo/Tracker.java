@@ -95,6 +95,9 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         return true;
     }
 
+    /** Lets acknowledged writes supersede earlier ones, if their acknowledgement has not done so. */
+    void compact() {}
+
     /** Returns the step for the operation that is being made. */
     final Step step() {
         Object call = currentEdit.call();

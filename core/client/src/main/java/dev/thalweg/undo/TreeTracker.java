@@ -5,8 +5,10 @@ import dev.thalweg.dds.internal.OperationObserver;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeCommit;
 import dev.thalweg.dds.tree.TreeEvent;
+import dev.thalweg.dds.tree.internal.Compaction;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.undo.UndoOutcome.Reason;
+import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,16 +22,24 @@ final class TreeTracker extends Tracker<ChannelOperation> {
     private @Nullable Step latest;
     /* Receives the undo or redo that is being committed. */
     private @Nullable Consumer<TreeCommit> reverting;
+    /* The parts of steps that compact, until they have been acknowledged and passed to the compaction. */
+    private final ArrayDeque<Recorded> uncompacted = new ArrayDeque<>();
+    private final Compaction<Part> compaction;
+    private @Nullable Step compacted;
+
+    private record Recorded(Step step, TreePart part) {}
 
     TreeTracker(UndoRedoStackManager manager, SharedTree tree) {
         super(manager, tree);
         this.tree = tree;
+        compaction = new Compaction<>(tree);
     }
 
     Subscription start() {
         Subscription rollbacks = tree.driver().observe(new Rollbacks());
         Subscription commits = tree.subscribe(event -> {
-            if (event instanceof TreeEvent.Committed committed && committed.commit().revertible()) {
+            if (event instanceof TreeEvent.Committed committed && committed.commit().revertible()
+                    && !committed.commit().offStack()) {
                 add(committed.commit());
             }
         });
@@ -59,8 +69,30 @@ final class TreeTracker extends Tracker<ChannelOperation> {
             next.accept(commit);
         } else {
             Step step = manager.step();
-            step.parts.add(new TreePart(commit));
+            TreePart part = new TreePart(commit);
+            step.parts.add(part);
             latest = step;
+            compact();
+            if (step.compacts) {
+                uncompacted.addLast(new Recorded(step, part));
+            }
+        }
+    }
+
+    /* Runs with the next commit or undo. These need this client's view anyway, which an acknowledgement does not. */
+    @Override
+    void compact() {
+        for (Recorded next = uncompacted.peekFirst(); next != null; next = uncompacted.peekFirst()) {
+            Step step = next.step;
+            if (step != compacted) {
+                compaction.clear();
+                compacted = step;
+            }
+            if (step.compacts && !next.part.isWithdrawn()
+                    && !compaction.add(next.part.last.unshared(), next.part, step::supersede)) {
+                return;
+            }
+            uncompacted.removeFirst();
         }
     }
 

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Undo and redo for this client's edits of the tracked DDSes. Each call that edits is a step, and so is each
  * {@link Container#runTransaction transaction} as a whole. A new step clears the redo stack, unless it
  * is rolled back. An edit that the service rejects leaves the stacks, and so does one whose undo or redo it rejects.
+ * {@link #beginUndoStep} makes one step of several edits, and {@link Container#editWithoutUndo} makes none.
  *
  * <p>Undo affects only this client's edits. It restores the value that would exist without the edit, including
  * concurrent remote writes that were not visible. A value that another client has written since is not changed, and
@@ -65,6 +66,9 @@ public final class UndoRedoStackManager {
     private final List<SharedMap> hiddenFromEditors = new ArrayList<>();
     private @Nullable Changed lastEvent;
     private int steps;
+    /* Whether the application has begun a step, and that step once it has an edit. */
+    private boolean begun;
+    private @Nullable Step open;
     /* The client whose restore is being recorded, and the step of the latest one. */
     private @Nullable String restoring;
     private @Nullable String restorer;
@@ -174,6 +178,31 @@ public final class UndoRedoStackManager {
         return tracked(tracker, tracker::start);
     }
 
+    /**
+     * Makes all edits from now on one step, until {@link #endUndoStep}, an undo, a redo or the next call of this method. Each edit is
+     * still sent at once, and one that the service rejects leaves the step alone. Of the acknowledged writes to one key, field or cell,
+     * the step keeps only the last one and the value from before the first.
+     */
+    public void beginUndoStep() {
+        endGroup();
+        begun = true;
+    }
+
+    /** Ends the step of {@link #beginUndoStep}. Does nothing if none is open. */
+    public void endUndoStep() {
+        if (begun) {
+            endGroup();
+        }
+    }
+
+    private void endGroup() {
+        begun = false;
+        open = null;
+        if (!undo.isEmpty()) {
+            undo.getLast().group = null;
+        }
+    }
+
     /** Returns whether there is a step to undo. */
     public boolean canUndo() {
         return !undo.isEmpty();
@@ -236,6 +265,9 @@ public final class UndoRedoStackManager {
     UndoOutcome moveEditorStep(boolean again) {
         ArrayDeque<Step> stack = again ? redo : undo;
         Step step = editorStep(again);
+        if (!inTransaction()) {
+            endUndoStep();
+        }
         if (step == null) {
             return UndoOutcome.NOTHING;
         }
@@ -256,6 +288,11 @@ public final class UndoRedoStackManager {
         return container.sequenceNumber();
     }
 
+    /** Returns whether the present edit stays off the stacks. */
+    boolean offStack() {
+        return ContainerRuntime.of(container).offStack;
+    }
+
     boolean inTransaction() {
         return container.transaction() != 0;
     }
@@ -263,7 +300,7 @@ public final class UndoRedoStackManager {
     /** Returns the step for an edit of an editor or a call: the latest one if that has the same group and nothing was undone. */
     Step step(Object group) {
         Step latest = undo.peekLast();
-        Step step = latest != null && group.equals(latest.group) && redo.isEmpty() ? latest : step();
+        Step step = latest != null && !begun && group.equals(latest.group) && redo.isEmpty() ? latest : step();
         step.group = group;
         return step;
     }
@@ -274,11 +311,11 @@ public final class UndoRedoStackManager {
         // Listeners run when a step is created. Their edits are ordinary edits of the application.
         restoring = null;
         if (client == null) {
-            return editStep();
+            return offStack() ? Step.offStack() : editStep(begun);
         }
         Step step = restoreStep;
         if (step == null || step.forgotten || step.undone || !client.equals(restorer)) {
-            step = editStep();
+            step = editStep(false);
             step.restore = true;
             restoreStep = step;
             restorer = client;
@@ -296,13 +333,20 @@ public final class UndoRedoStackManager {
         }
     }
 
-    private Step editStep() {
+    private Step editStep(boolean opens) {
         int transaction = container.transaction();
         Step latest = undo.peekLast();
-        if (latest != null && transaction != 0 && latest.transaction == transaction) {
-            return latest;
+        boolean sameEdit = latest != null && transaction != 0 && latest.transaction == transaction;
+        Step step = latest != null && (sameEdit || opens && latest == open) ? latest : new Step(transaction);
+        if (opens) {
+            open = step;
+            step.compacts = true;
+            step.transaction = transaction;
+            step.turn += sameEdit ? 0 : 1;
         }
-        Step step = new Step(transaction);
+        if (step == latest) {
+            return step;
+        }
         steps++;
         release();
         undo.addLast(step);
@@ -392,12 +436,14 @@ public final class UndoRedoStackManager {
             // A rollback of the transaction would revert the edits of the undo, but not the change of the stacks.
             throw new IllegalStateException("undo and redo are not possible during a transaction");
         }
+        endUndoStep();
         // An editor does not tell when it undoes a step from its own stack.
         removeBlocked(from);
         Step step = from.pollLast();
         if (step == null) {
             return UndoOutcome.NOTHING;
         }
+        step.seal();
         release();
         List<Runnable> back = new ArrayList<>();
         List<Skipped> skipped = new ArrayList<>();

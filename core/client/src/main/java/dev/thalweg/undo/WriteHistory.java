@@ -24,6 +24,9 @@ final class WriteHistory {
     Write untracked;
     /** Whether another write has taken the place of the first one. */
     boolean displaced;
+    /** The part of the latest acknowledged write of a step that {@linkplain Step#compacts compacts}. */
+    @Nullable
+    Part acknowledged;
 
     /** A write. Writes are compared by identity, because their values may be equal. */
     static final class Write {
@@ -34,6 +37,8 @@ final class WriteHistory {
         Write below;
         /** The step that contains the write, or null if this is a remote write. */
         final @Nullable Step step;
+        /** The {@link Step#turn} in which it was made. */
+        int turn;
         /** The operation while it is pending. */
         @Nullable
         Object operation;

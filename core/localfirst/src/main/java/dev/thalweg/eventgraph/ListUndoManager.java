@@ -78,6 +78,9 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
         OperationLog log = document.store().log();
         Map<Integer, StepEffects> effects = new LinkedHashMap<>();
         for (int number = step.from(); number < step.to(); number++) {
+            if (isOffStack(number)) {
+                continue;
+            }
             int event = event(number);
             int slot = elements.slotOf(units.unitOf(event));
             StepEffects each = effects.computeIfAbsent(elements.element(slot), key -> new StepEffects());
@@ -102,8 +105,7 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
         }
         int[] values = elements.live(element, false);
         for (int value : values) {
-            if (!document.eventOf(value, true).agent().equals(document.agent())
-                    && find(done.inserted.toArray(), value) < 0) {
+            if (isForeign(document.eventOf(value, true)) && find(done.inserted.toArray(), value) < 0) {
                 return new Reversal(element);
             }
         }
@@ -113,6 +115,7 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
 
     private void decidePlace(Reversal plan, StepEffects done) {
         int[] live = elements.live(plan.element, true);
+        boolean taken = false;
         for (int i = 0; i < done.inserted.size(); i++) {
             int slot = done.inserted.get(i);
             if (isValue(slot)) {
@@ -121,9 +124,12 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
             int now = find(live, slot);
             if (now >= 0) {
                 plan.away.add(now);
-            } else if (!done.deleted.has(slot) || deletedByOthers(slot)) {
-                return;
             }
+            // If the step has moved the element again, that move is undone, and ends where the other agent has put it.
+            taken = now < 0 && (taken || !done.deleted.has(slot) || deletedByOthers(slot));
+        }
+        if (taken) {
+            return;
         }
         boolean moves = plan.away.size() > 0;
         int back = -1;

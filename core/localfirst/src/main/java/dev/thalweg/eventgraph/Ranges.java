@@ -34,6 +34,33 @@ final class Ranges {
         total += count;
     }
 
+    /** Returns the first range that ends after a number, or {@link #size}. The ranges must be ascending. */
+    int find(int number) {
+        int low = 0;
+        for (int high = size(); low < high;) {
+            int middle = low + high >>> 1;
+            if (end(middle) > number) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
+    }
+
+    /** Removes the numbers from one on. The ranges must be ascending. */
+    void removeFrom(int number) {
+        while (size() > 0 && bounds.last() > number) {
+            int start = start(size() - 1);
+            total -= bounds.last() - start;
+            bounds.pop();
+            bounds.pop();
+            if (start < number) {
+                add(start, number - start);
+            }
+        }
+    }
+
     /** Returns the numbers that are in these ranges and in none of the others, sorted and each once. */
     Ranges without(Ranges others) {
         // The two lowest bits of an edge tell whose it is, and whether it is an end.

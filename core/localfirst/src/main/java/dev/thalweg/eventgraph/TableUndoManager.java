@@ -45,12 +45,18 @@ public final class TableUndoManager extends UndoManager<List<RowChange>> {
         /* By table, row and event: whether to undo the event. */
         Map<String, Map<String, NavigableMap<Integer, Boolean>>> wanted = new TreeMap<>();
         for (int number = step.from(); number < step.to(); number++) {
+            if (isOffStack(number)) {
+                continue;
+            }
             RowOperation operation = document.operation(event(number));
             NavigableMap<Integer, Boolean> events = wanted.computeIfAbsent(operation.table(), name -> new TreeMap<>())
                     .computeIfAbsent(operation.row(), name -> new TreeMap<>());
             if (operation instanceof RowOperation.Undo undo) {
                 for (int each = undo.from(); each < undo.to(); each++) {
-                    if (changesRow(each, undo.table(), undo.row())) {
+                    if (each >= step.from() && !undo.redo()) {
+                        // The step has taken its own edit back, because that has failed.
+                        events.remove(event(each));
+                    } else if (changesRow(each, undo.table(), undo.row())) {
                         events.put(event(each), undo.redo());
                     }
                 }
@@ -87,7 +93,7 @@ public final class TableUndoManager extends UndoManager<List<RowChange>> {
         }
         for (int i = 0; i < now.size(); i++) {
             int wrote = rows.writer(table, row, now.name(i));
-            if (!document.graph().id(wrote).agent().equals(document.agent()) && !wasSeen(wrote, events)) {
+            if (isForeign(document.graph().id(wrote)) && !wasSeen(wrote, events)) {
                 events.entrySet().removeIf(each -> deletesRow(each.getKey(), each.getValue()));
                 return;
             }

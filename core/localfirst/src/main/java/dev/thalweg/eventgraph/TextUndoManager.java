@@ -93,9 +93,12 @@ public final class TextUndoManager extends UndoManager<TextChange> {
         for (int number = step.from(); number < step.to();) {
             int event = event(number);
             int run = log.find(event);
-            int end = Math.min(event + step.to() - number,
+            int end = Math.min(event + alike(number, step.to() - number),
                     Math.min(log.lv(run) + log.length(run), graph.end(graph.runAt(event))));
             number += end - event;
+            if (isOffStack(number - 1)) {
+                continue;
+            }
             switch (log.kind(run)) {
                 case OperationLog.INSERT -> inserted.add(event, end - event);
                 case OperationLog.MARK -> {
@@ -115,8 +118,9 @@ public final class TextUndoManager extends UndoManager<TextChange> {
         for (int event = from; event < to;) {
             int unit = units.deletedBy(event);
             int end = unit < first ? first : graph.end(graph.runAt(unit));
-            int count = units.consecutiveDeletions(event, Math.min(to - event, end - unit));
-            if (unit < first || graph.agentOfRun(graph.runAt(unit)) != graph.agentOfRun(graph.runAt(first))) {
+            int limit = Math.min(to - event, end - unit);
+            int count = units.consecutiveDeletions(event, unit < first ? limit : alike(graph.id(unit).sequence(), limit));
+            if (unit < first || isForeign(graph.id(unit))) {
                 deleted.add(unit, count);
             }
             event += count;

@@ -40,13 +40,18 @@ final class DocumentUndo {
         }
     }
 
-    /** Undoes or redoes a step, and returns whether that has changed anything. */
-    boolean step(boolean redo) {
+    /** Returns the manager, or throws an {@link IllegalStateException} if there is none. */
+    UndoRedoStackManager require() {
         if (manager == null) {
             throw new IllegalStateException("only documents from ThalwegClient.open and create record edits for undo;"
                     + " use an UndoRedoStackManager for others");
         }
-        outcome = redo ? manager.redoOperation() : manager.undoOperation();
+        return manager;
+    }
+
+    /** Undoes or redoes a step, and returns whether that has changed anything. */
+    boolean step(boolean redo) {
+        outcome = redo ? require().redoOperation() : require().undoOperation();
         return outcome.done() > 0;
     }
 }

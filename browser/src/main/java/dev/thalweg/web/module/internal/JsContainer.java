@@ -24,6 +24,7 @@ import dev.thalweg.web.module.internal.js.AbortOption;
 import dev.thalweg.web.module.internal.js.Bytes;
 import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
+import dev.thalweg.web.module.internal.js.JsEdits;
 import dev.thalweg.web.module.internal.js.JsListeners;
 import dev.thalweg.web.module.internal.js.JsPromises;
 import dev.thalweg.web.module.internal.js.PendingPromises;
@@ -394,18 +395,24 @@ public class JsContainer {
                 done -> Js.undefined());
     }
 
-    /* An async function would make its later edits outside of the transaction. */
     @JSExport
     public JSObject edit(JSObject edits) {
-        Js.function(edits, "edits");
-        return container.runTransaction(() -> {
-            JSObject result = call(edits);
-            if (Js.thenable(result)) {
-                throw new IllegalArgumentException(
-                        "a transaction ends when its function returns; it must not be async");
-            }
-            return result;
-        });
+        return JsEdits.run(edits, container::runTransaction);
+    }
+
+    @JSExport
+    public JSObject editWithoutUndo(JSObject edits) {
+        return JsEdits.run(edits, container::editWithoutUndo);
+    }
+
+    @JSExport
+    public void beginUndoStep() {
+        undo.require().beginUndoStep();
+    }
+
+    @JSExport
+    public void endUndoStep() {
+        undo.require().endUndoStep();
     }
 
     @JSExport
@@ -648,7 +655,4 @@ public class JsContainer {
 
     @JSBody(params = "object", script = "return { kind: 'structure', object: object };")
     private static native JSObject structure(Object object);
-
-    @JSBody(params = "edits", script = "return edits();")
-    private static native JSObject call(JSObject edits);
 }

@@ -456,6 +456,11 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
     }
 
     @Override
+    public boolean offStack() {
+        return container.offStack;
+    }
+
+    @Override
     public boolean writable() {
         return quarantine == null && !missing && container.writable();
     }

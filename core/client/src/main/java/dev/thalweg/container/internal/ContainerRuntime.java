@@ -77,6 +77,8 @@ public final class ContainerRuntime implements Container {
     /** Whether it is a draft, and whether that is being merged. See {@link OpenDraft}. */
     public boolean draft;
     public boolean merging;
+    /** Whether {@link #editWithoutUndo} is running. */
+    public boolean offStack;
     public final InitialObjects initial = new InitialObjects(this);
     private final Attaching attaching = new Attaching(this);
     @Nullable
@@ -431,6 +433,20 @@ public final class ContainerRuntime implements Container {
         requireOpen();
         submissions.batch(() -> result.add(edits.get()));
         return result.get(0);
+    }
+
+    @Override
+    public void editWithoutUndo(Runnable edits) {
+        boolean outer = offStack;
+        // Messages wait until the transaction has ended, so the flag does not reach their listeners.
+        runTransaction(() -> {
+            offStack = true;
+            try {
+                edits.run();
+            } finally {
+                offStack = outer;
+            }
+        });
     }
 
     @Override

@@ -32,6 +32,11 @@ public interface ChannelHost {
     /** Returns whether other clients can see the channel. Until then, operations take effect immediately. */
     boolean attached();
 
+    /** Returns whether the present edits are no step of undo. By default, returns false. */
+    default boolean offStack() {
+        return false;
+    }
+
     /** Returns whether the channel accepts edits now. */
     boolean writable();
 

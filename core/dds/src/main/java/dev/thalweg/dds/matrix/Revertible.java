@@ -51,6 +51,27 @@ public final class Revertible {
         return lines;
     }
 
+    /** If this is one acknowledged write, returns an object that is equal for all writes to its cell. Not API. */
+    public @Nullable Object writtenCell() {
+        return changes.size() == 1 && changes.get(0) instanceof CellChange cell && cell.made.write != null
+                && cell.made.write.done && !cell.made.write.lost && cell.row.position() >= 0
+                && cell.column.position() >= 0 ? List.of(cell.row, cell.column) : null;
+    }
+
+    /** Makes a yielding undo of this write also revert an earlier one to the same {@link #writtenCell}. Not API. */
+    public void supersede(Revertible earlier) {
+        CellChange cell = (CellChange) changes.get(0);
+        CellChange old = (CellChange) earlier.changes.get(0);
+        if (Objects.equals(replacedBy(cell).value(), Objects.requireNonNull(old.made.write).value)) {
+            Objects.requireNonNull(cell.made.write).hidden = replacedBy(old);
+        }
+    }
+
+    private static ShownValue replacedBy(CellChange cell) {
+        Write made = cell.made.write;
+        return made != null && made.hidden != null ? made.hidden : cell.before.remaining();
+    }
+
     /**
      * Submits operations that revert what is left. They remove the inserted rows and columns that still exist, insert
      * copies of removed ones with their latest values unless another client has removed them first, and put back the
@@ -93,7 +114,7 @@ public final class Revertible {
             edit.yielded();
             return;
         }
-        ShownValue value = yields && made != null && made.hidden != null ? made.hidden : cell.before.remaining();
+        ShownValue value = yields ? replacedBy(cell) : cell.before.remaining();
         Write source = value.write();
         // The return to a pending write counts as a new one.
         write(row, column, value, null, yields && (source == null || source.done || source.yields()));

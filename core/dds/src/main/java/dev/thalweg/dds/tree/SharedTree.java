@@ -5,6 +5,7 @@ import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.DocumentIds;
@@ -313,6 +314,12 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         @Override
         public EditContext context() {
             return ChannelDriver.currentEdit(SharedTree.this).context();
+        }
+
+        @Override
+        public boolean offStack() {
+            ChannelHost host = ChannelDriver.host(SharedTree.this);
+            return host != null && host.offStack();
         }
 
         @Override

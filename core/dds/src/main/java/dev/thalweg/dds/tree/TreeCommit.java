@@ -3,6 +3,7 @@ package dev.thalweg.dds.tree;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.tree.internal.Commit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An edit or a transaction of this client. To undo it later, call {@link #retain} in the listener that receives it.
@@ -38,6 +39,16 @@ public final class TreeCommit {
     /** Returns its relation to restores. Internal. */
     public Undoable undoable() {
         return undoable;
+    }
+
+    /** Returns whether the application has kept this edit off all undo stacks. Not API. */
+    public boolean offStack() {
+        return commit.offStack && kind == Kind.EDIT;
+    }
+
+    /** Returns the commit if only one stack has retained it, which may then change what undoes it. Not API. */
+    public @Nullable Commit unshared() {
+        return retained == 1 ? commit : null;
     }
 
     boolean rolledBack() {

@@ -63,7 +63,7 @@ public final class TreeHistory implements AutoCloseable {
     }
 
     private void add(TreeCommit commit) {
-        if (!commit.revertible()) {
+        if (!commit.revertible() || commit.offStack()) {
             return;
         }
         commit.retain();

@@ -66,6 +66,11 @@ public abstract class Editor<C> {
     /** Must be called before each edit. */
     final UndoManager<C> editing() {
         check.run();
+        return steps();
+    }
+
+    /** Returns the undo manager, with which an application chooses its steps. */
+    public final UndoManager<C> steps() {
         if (undo == null) {
             undo = newUndoManager();
         }
@@ -111,7 +116,14 @@ public abstract class Editor<C> {
         undo = null;
     }
 
-    /** Ends the current undo step. */
+    /** Ends the current undo step, also one that the application has begun. */
+    public final void endUndoStep() {
+        if (undo != null) {
+            undo.endUndoStep();
+        }
+    }
+
+    /** Ends the current undo step, unless the application has begun it. */
     public final void stopCapturing() {
         if (undo != null) {
             undo.stopCapturing();
@@ -120,8 +132,7 @@ public abstract class Editor<C> {
 
     /** Returns a task that reverts the edits from now on, so that they become no step. */
     public final Runnable savepoint() {
-        UndoManager<C> manager = undo == null ? newUndoManager() : undo;
-        undo = manager;
+        UndoManager<C> manager = steps();
         int savepoint = manager.savepoint();
         return () -> done(manager.rollBack(savepoint));
     }
@@ -138,11 +149,13 @@ public abstract class Editor<C> {
 
     /** Undoes the latest step of this replica. Returns whether that had an effect. */
     public final boolean undo() {
+        endUndoStep();
         return canUndo() && done(editing().undo());
     }
 
     /** Redoes the last undone step. Returns whether that had an effect. */
     public final boolean redo() {
+        endUndoStep();
         return canRedo() && done(editing().redo());
     }
 

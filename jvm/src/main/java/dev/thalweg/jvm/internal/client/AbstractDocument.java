@@ -347,6 +347,27 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
     }
 
     @Override
+    public final void beginUndoStep() {
+        this.<@Nullable Void>run(() -> {
+            setUndoStep(true);
+            return null;
+        });
+    }
+
+    @Override
+    public final void endUndoStep() {
+        this.<@Nullable Void>run(() -> {
+            setUndoStep(false);
+            return null;
+        });
+    }
+
+    @Override
+    public final void editWithoutUndo(Consumer<? super T> edits) {
+        edit(value -> offStack(() -> edits.accept(value)));
+    }
+
+    @Override
     public final boolean canUndo() {
         return run(() -> canRevert(false));
     }
@@ -526,6 +547,12 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
     abstract boolean hasStore();
 
     abstract boolean rejectsEdits();
+
+    /** Begins a step of undo, or ends the one that is open. */
+    abstract void setUndoStep(boolean open);
+
+    /** Runs a part of an edit that is no step of undo. */
+    abstract void offStack(Runnable edits);
 
     abstract boolean canRevert(boolean redo);
 

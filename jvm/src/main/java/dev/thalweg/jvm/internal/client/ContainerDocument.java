@@ -476,6 +476,20 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
     }
 
     @Override
+    void setUndoStep(boolean open) {
+        if (open) {
+            undo.beginUndoStep();
+        } else {
+            undo.endUndoStep();
+        }
+    }
+
+    @Override
+    void offStack(Runnable edits) {
+        container.editWithoutUndo(edits);
+    }
+
+    @Override
     UndoOutcome revert(boolean redo) {
         return redo ? undo.redoOperation() : undo.undoOperation();
     }

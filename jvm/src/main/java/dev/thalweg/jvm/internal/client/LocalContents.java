@@ -5,6 +5,7 @@ import dev.thalweg.eventgraph.RichChange;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.eventgraph.RowChange;
 import dev.thalweg.eventgraph.TextUndoManager;
+import dev.thalweg.eventgraph.UndoManager;
 import dev.thalweg.jvm.Tables;
 import dev.thalweg.jvm.TypedList;
 import dev.thalweg.schema.Codec;
@@ -44,7 +45,10 @@ public interface LocalContents<T, C> {
     /** Reports a change of another replica to the listeners of the value. */
     void merged(C change);
 
-    /** Ends the current undo step. */
+    /** Returns the undo manager. */
+    UndoManager<?> steps();
+
+    /** Ends the current undo step, unless the application has begun it. */
     void stopCapturing();
 
     /** Returns a task that reverts the edits from now on. */
@@ -111,8 +115,13 @@ public interface LocalContents<T, C> {
         public void merged(RichChange change) {}
 
         @Override
+        public UndoManager<?> steps() {
+            return Objects.requireNonNull(undo);
+        }
+
+        @Override
         public void stopCapturing() {
-            Objects.requireNonNull(undo).stopCapturing();
+            steps().stopCapturing();
         }
 
         @Override
@@ -148,6 +157,11 @@ public interface LocalContents<T, C> {
         @Override
         public void merged(C change) {
             editor.merged(change);
+        }
+
+        @Override
+        public UndoManager<?> steps() {
+            return editor.steps();
         }
 
         @Override

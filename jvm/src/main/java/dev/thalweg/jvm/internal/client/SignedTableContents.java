@@ -1,6 +1,7 @@
 package dev.thalweg.jvm.internal.client;
 
 import dev.thalweg.byzantine.SignedItem;
+import dev.thalweg.eventgraph.UndoManager;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.Tables;
 import dev.thalweg.jvm.ThalwegClient;
@@ -78,6 +79,11 @@ final class SignedTableContents implements LocalContents<Tables, List<SignedItem
     /* The replica has reported it, after verifying it. */
     @Override
     public void merged(List<SignedItem> change) {}
+
+    @Override
+    public UndoManager<?> steps() {
+        return editor.steps();
+    }
 
     @Override
     public void stopCapturing() {

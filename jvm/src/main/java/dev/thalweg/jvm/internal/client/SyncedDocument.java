@@ -286,8 +286,23 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
     }
 
     @Override
+    void setUndoStep(boolean open) {
+        if (open) {
+            contents.steps().beginUndoStep();
+        } else {
+            contents.steps().endUndoStep();
+        }
+    }
+
+    @Override
+    void offStack(Runnable edits) {
+        contents.steps().editWithoutUndo(edits);
+    }
+
+    @Override
     UndoOutcome revert(boolean redo) {
         if (!contents.canRevert(redo)) {
+            setUndoStep(false);
             return UndoOutcome.NOTHING;
         }
         return step(() -> contents.revert(redo)) ? new UndoOutcome(1, List.of())

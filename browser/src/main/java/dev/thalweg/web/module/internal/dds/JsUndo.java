@@ -52,6 +52,16 @@ public final class JsUndo {
     }
 
     @JSExport
+    public void beginUndoStep() {
+        manager.beginUndoStep();
+    }
+
+    @JSExport
+    public void endUndoStep() {
+        manager.endUndoStep();
+    }
+
+    @JSExport
     public JSObject undoOperation() {
         return describe(manager.undoOperation());
     }

@@ -2,6 +2,7 @@ package dev.thalweg.web.module.internal.local;
 
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.sync.internal.Editor;
+import dev.thalweg.web.module.internal.js.JsEdits;
 import dev.thalweg.web.module.internal.js.JsListeners;
 import dev.thalweg.web.module.internal.js.Plain;
 import java.util.function.Function;
@@ -76,7 +77,22 @@ public abstract class JsEditor<C> {
 
     @JSExport
     public void stopCapturing() {
-        editor.stopCapturing();
+        editor.endUndoStep();
+    }
+
+    @JSExport
+    public void beginUndoStep() {
+        editor.steps().beginUndoStep();
+    }
+
+    @JSExport
+    public void endUndoStep() {
+        editor.endUndoStep();
+    }
+
+    @JSExport
+    public JSObject editWithoutUndo(JSObject edits) {
+        return JsEdits.run(edits, editor.steps()::editWithoutUndo);
     }
 
     @JSExport

@@ -21,6 +21,7 @@ import dev.thalweg.web.module.internal.JsCollaborativeText;
 import dev.thalweg.web.module.internal.js.Bytes;
 import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
+import dev.thalweg.web.module.internal.js.JsEdits;
 import dev.thalweg.web.module.internal.js.Plain;
 import java.util.ArrayList;
 import java.util.List;
@@ -310,6 +311,11 @@ public final class JsText {
     @JSExport
     public void stopCapturing() {
         tools().undo().stopCapturing();
+    }
+
+    @JSExport
+    public JSObject editWithoutUndo(JSObject edits) {
+        return JsEdits.run(edits, tools().undo()::editWithoutUndo);
     }
 
     @JSExport

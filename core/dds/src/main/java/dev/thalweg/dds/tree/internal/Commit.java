@@ -52,6 +52,14 @@ public final class Commit {
     /** What undoes it, once that has been asked for. */
     @Nullable
     List<Inverse> inverse;
+    /** What undoes it in each slot instead, once its step has been compacted; see {@link Compaction}. */
+    @Nullable
+    Map<@Nullable Place, Inverse> compacted;
+    /** Whether it is no step of undo, and counts for undo like the commit of another client. */
+    public boolean offStack;
+    /** Ends that when it is rolled back. */
+    @Nullable
+    Runnable uncount;
     /** Its relation to restores, if the application can undo it. */
     public @Nullable Undoable undoable;
     /** The order of its revision when it was made. */
@@ -121,6 +129,9 @@ public final class Commit {
 
     void rollBack() {
         rolledBack = true;
+        if (uncount != null) {
+            uncount.run();
+        }
         if (undoable != null) {
             undoable.rolledBack();
         }

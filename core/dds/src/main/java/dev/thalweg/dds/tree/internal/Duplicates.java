@@ -54,9 +54,21 @@ final class Duplicates {
         }
         for (Step step : isNeeded() ? commit.steps() : List.<Step>of()) {
             due |= (step.target != null || step.kind == Step.DETACH) && !timeline.pending.isEmpty();
-            if (step.node != null && step.target != null && step.node.value() == null) {
-                arrived.add(step.node);
-            }
+            noteArrival(step);
+        }
+    }
+
+    /** Called for a commit of this client that its undos must treat like that of another one. */
+    void madeOffStack(Commit commit) {
+        if (!retention.retained.isEmpty()) {
+            commit.uncount = overwrites.received(commit);
+            commit.steps().forEach(this::noteArrival);
+        }
+    }
+
+    private void noteArrival(Step step) {
+        if (step.node != null && step.target != null && step.node.value() == null) {
+            arrived.add(step.node);
         }
     }
 

@@ -311,7 +311,7 @@ public final class Editor {
                     kept.add(inverse);
                 }
             } else if (duplicates.overwrites.isUnchanged(current(slot).node, write.node, commit)) {
-                kept.add(write.name.tree == null ? inverse : new Inverse(write.name.tree, slot));
+                kept.add(commit.compacted != null ? inverse : inverse.reallyReplaced(write));
             } else if (write.node == null && commit.creates) {
                 Change fields = new Change();
                 var _ = new Creations(duplicates, duplicates.merged).merge(inverse.node(), current(slot).node,

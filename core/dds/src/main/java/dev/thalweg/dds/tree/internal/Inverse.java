@@ -20,6 +20,9 @@ record Inverse(@Nullable Node node, @Nullable Place place) {
      * another state.
      */
     static List<Inverse> of(Commit commit) {
+        if (commit.compacted != null) {
+            return new ArrayList<>(commit.compacted.values());
+        }
         if (commit.inverse != null) {
             return commit.inverse;
         }
@@ -50,6 +53,11 @@ record Inverse(@Nullable Node node, @Nullable Place place) {
         }
         commit.inverse = inverse;
         return inverse;
+    }
+
+    /** Returns the same with what a write has replaced in the present view, which its author need not have seen. */
+    Inverse reallyReplaced(Step write) {
+        return write.name.tree == null ? this : new Inverse(write.name.tree, place);
     }
 
     /** Finds anew what undoes an applied commit, because earlier ones that its author saw have been withdrawn. */

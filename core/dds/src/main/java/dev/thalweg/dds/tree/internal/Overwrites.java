@@ -28,17 +28,30 @@ final class Overwrites {
     /** For the nodes in which these have edited something, that number after the latest one. */
     final Map<Node, Integer> editedAt = new HashMap<>();
 
-    /** Called for a commit of another client while this one has something to undo or to send. */
-    void received(Commit commit) {
-        received++;
+    /**
+     * Called for a commit of another client while this one has something to undo or to send.
+     *
+     * @return a task that takes it back, for a commit of this client that stays off the stack
+     */
+    Runnable received(Commit commit) {
+        int number = ++received;
+        Map<Node, Integer> before = new HashMap<>();
         for (Step step : commit.steps()) {
             Place place = placeOf(step);
             Node node = place == null ? null : place.owner;
             // Concurrent moves can put a node into itself.
             for (; node != null && editedAt.getOrDefault(node, 0) < received; node = node.above()) {
-                editedAt.put(node, received);
+                Integer previous = editedAt.put(node, number);
+                if (commit.offStack) {
+                    before.put(node, previous == null ? 0 : previous);
+                }
             }
         }
+        return () -> before.forEach((node, previous) -> {
+            if (editedAt.getOrDefault(node, 0) == number) {
+                editedAt.put(node, previous);
+            }
+        });
     }
 
     private static @Nullable Place placeOf(Step step) {

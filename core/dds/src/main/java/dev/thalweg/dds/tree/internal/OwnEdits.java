@@ -19,6 +19,8 @@ final class OwnEdits {
     /** See {@link TreeKernel#createNext}. */
     boolean createsNext;
     private final TreeKernel kernel;
+    /* Whether the commit of the editor is no step of undo. */
+    private boolean offStack;
 
     OwnEdits(TreeKernel kernel) {
         this.kernel = kernel;
@@ -29,7 +31,7 @@ final class OwnEdits {
     Commit edit(Listener<Editor> edits) {
         finish();
         if (editor != null) {
-            editor.run(edits);
+            add(editor, edits);
             return null;
         }
         prepare();
@@ -53,7 +55,7 @@ final class OwnEdits {
     @Nullable
     Commit join(Listener<Editor> edits) {
         if (editor != null) {
-            editor.run(edits);
+            add(editor, edits);
             return null;
         }
         prepare();
@@ -65,6 +67,14 @@ final class OwnEdits {
             made(commit);
         }
         return open;
+    }
+
+    private void add(Editor running, Listener<Editor> edits) {
+        if (!offStack && kernel.host().offStack()) {
+            throw new IllegalStateException(
+                    "a transaction of a tree is undone as a whole, so editWithoutUndo cannot edit that tree during it");
+        }
+        running.run(edits);
     }
 
     /** Lets the channel submit the open commit, unless one of its edits is running. */
@@ -106,6 +116,8 @@ final class OwnEdits {
 
     private Editor run(Commit commit, Listener<Editor> edits) {
         Editor running = new Editor(kernel.timeline.forest, kernel.contents, kernel.duplicates, commit.revision);
+        offStack = kernel.host().offStack();
+        commit.offStack = offStack;
         editor = running;
         try {
             running.run(edits);
@@ -149,6 +161,9 @@ final class OwnEdits {
                 submitting = null;
                 kernel.timeline.rollback();
             }
+        }
+        if (commit.offStack) {
+            kernel.duplicates.madeOffStack(commit);
         }
     }
 }

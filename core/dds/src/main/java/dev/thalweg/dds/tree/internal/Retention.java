@@ -60,7 +60,7 @@ final class Retention {
         List<Revision> unused = new ArrayList<>();
         for (Revision revision : timeline.revisions.all()) {
             // An operation that names an empty cell must also name the newer ones; see `MarkWriter`.
-            (revision.mark == search || revision.order >= oldest ? kept : unused).add(revision);
+            (revision.mark == search || revision.order >= oldest && !revision.superseded ? kept : unused).add(revision);
         }
         for (Revision revision : unused) {
             for (Name name : revision.names()) {

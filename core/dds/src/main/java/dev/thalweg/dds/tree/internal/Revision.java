@@ -15,6 +15,8 @@ final class Revision {
     boolean sequenced;
     /** The number of the last search that found it in use. */
     int mark;
+    /** Whether its commit has only written to slots, and a later one undoes all that; see {@link Compaction}. */
+    boolean superseded;
     int maxId = -1;
     /* A hash table with linear probing. Ids are mostly consecutive, but need not start at 0. */
     private @Nullable Name[] names = new Name[4];

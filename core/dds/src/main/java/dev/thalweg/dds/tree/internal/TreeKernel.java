@@ -97,6 +97,9 @@ public final class TreeKernel
         /** Returns why the present edit is made. */
         EditContext context();
 
+        /** Returns whether the present edit is no step of undo. */
+        boolean offStack();
+
         /** Returns the {@link Marks} that all its edits get. */
         JsonObject marks();
 
