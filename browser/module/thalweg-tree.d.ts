@@ -204,6 +204,16 @@ export class Tree {
     /** Returns whether `other` is `node` or one of its descendants. */
     static contains(node: TreeNode, other: TreeNode): boolean;
     static status(node: TreeNode): "new" | "inDocument" | "removed" | "deleted";
+    /**
+     * Copies a node within its document, as one edit and one step of undo, and returns the copy. That and its descendants get new
+     * identifiers. Each structure to which their handles lead is copied once; handles of parts and attachments stay as they are. Texts lose
+     * their pending suggestions and the anchors of comments, and their mentions notify nobody.
+     *
+     * @param parent gets the copy. Without it, the node must be in an array, and the copy follows it
+     * @param key the index in an array, by default its end, or the property or key
+     * @throws before anything changes, if a handle leads to something that cannot be copied, such as a queue
+     */
+    static copy<T extends TreeNode>(node: T, parent?: TreeNode, key?: number | string): T;
     /** Makes edits as one commit, which other clients apply and which is undone as a whole. It must be synchronous. */
     static readonly runTransaction: RunTransaction;
 }

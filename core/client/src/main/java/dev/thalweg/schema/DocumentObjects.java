@@ -5,7 +5,11 @@ import dev.thalweg.container.Resolved;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.schema.internal.NodeCopy;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +54,23 @@ public final class DocumentObjects {
         } catch (IllegalArgumentException otherType) {
             return Optional.empty();
         }
+    }
+
+    /**
+     * Copies a node of a tree within this document, as one edit and one step of undo. Typed nodes have {@link TypedNode#copy} for that.
+     *
+     * <p>The copy and its descendants get new identifiers. Each structure to which their handles lead, also through other ones, is
+     * copied once. Handles of parts, of attachments and of the node's own tree stay as they are. Texts lose their pending suggestions
+     * and the anchors of comments, and their mentions notify nobody.
+     *
+     * @param insert puts the content into a tree of this document, once
+     * @throws IllegalArgumentException before anything changes, if a handle leads to nothing, to a data store, or to a structure that is
+     *                                  unreadable, is the application's own, or coordinates clients, like a queue
+     */
+    public void copy(TreeNode node, Consumer<TreeContent> insert) {
+        // Throws for the tree of another document.
+        var _ = handle(node.tree());
+        NodeCopy.copy(node, insert);
     }
 
     /** Returns an initial object by its key, also if the type does not declare it. */

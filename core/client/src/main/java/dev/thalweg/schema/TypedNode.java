@@ -3,6 +3,7 @@ package dev.thalweg.schema;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.internal.SchemaRules;
 import dev.thalweg.dds.tree.internal.TreeKernel;
+import dev.thalweg.schema.internal.NodeCopy;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -118,6 +119,25 @@ public final class TypedNode<T> {
         } else {
             node.set(variant().key(key), child.checkedContent(value));
         }
+    }
+
+    /**
+     * Inserts a copy behind this element of an array, as one edit, and returns it. {@link DocumentObjects#copy} says what it has.
+     *
+     * @throws IllegalArgumentException if this is not in an array, or has a handle whose structure cannot be copied
+     */
+    public TypedNode<T> copy() {
+        return new TypedNode<>(NodeCopy.beside(node), type);
+    }
+
+    /** Does the same as {@link #copy}, but inserts the copy into any array of the document. */
+    public TypedNode<T> copyTo(TypedArrayNode<? super T> array, int index) {
+        return new TypedNode<>(NodeCopy.into(node, array.node(), index), type);
+    }
+
+    /** Does the same as {@link #copy}, but puts the copy under a key of any object or map of the document. */
+    public TypedNode<T> copyTo(TypedNode<?> parent, String key) {
+        return new TypedNode<>(NodeCopy.into(node, parent.node, parent.variant().key(key)), type);
     }
 
     /**

@@ -61,8 +61,8 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
     boolean undoing;
     /** The latest sequence number at which a search has found no handle in its sequenced state, or 0. */
     public int withoutHandlesAt;
+    public final ContainerRuntime container;
 
-    private final ContainerRuntime container;
     private String dataStoreId;
     private final String id;
     private final ChannelAttributes attributes;

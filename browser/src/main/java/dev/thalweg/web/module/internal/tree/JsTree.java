@@ -4,6 +4,7 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.schema.internal.NodeCopy;
 import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
 import java.util.ArrayList;
@@ -76,6 +77,27 @@ public final class JsTree {
             case REMOVED -> JsTreeStatus.getRemoved();
             case DELETED -> JsTreeStatus.getDeleted();
         };
+    }
+
+    @JSExport
+    public static JSObject copy(JSObject node, JSObject parent, JSObject key) {
+        TreeItem original = item(node);
+        TreeItem target = Js.missing(parent) ? original : TreeClasses.item(parent, "parent");
+        TreeNode from = original.node();
+        TreeNode to = target.node();
+        if (from == null || to == null) {
+            throw new IllegalStateException("a copy needs nodes that have been inserted into a tree");
+        }
+        List<TreeNode> made = new ArrayList<>(1);
+        target.schema().write(() -> made.add(Js.missing(parent) ? NodeCopy.beside(from)
+                : to.kind() == TreeNode.Kind.ARRAY ? NodeCopy.into(from, to, target.placeOfCopy(from, key))
+                        : NodeCopy.into(from, to, storedKey(target.type, Js.text(key, "key")))));
+        return TreeItem.out(made.get(0), target.schema());
+    }
+
+    private static String storedKey(TreeType type, String name) {
+        TreeType.Field field = type.kind == TreeNode.Kind.OBJECT ? type.fields().get(name) : null;
+        return field == null ? name : field.key();
     }
 
     /* A property, because the function has the member `rollback`. */

@@ -184,7 +184,7 @@ final class TreeItem {
     void take() {
         if (draft == null || draft.taken) {
             throw new IllegalArgumentException("this " + type.name
-                    + " has been inserted before: move it, or insert a copy");
+                    + " has been inserted before: move it, or copy it with Tree.copy");
         }
         draft.taken = true;
     }
@@ -344,6 +344,14 @@ final class TreeItem {
         } else {
             throw new IllegalArgumentException("elements can only be moved between arrays that are in a tree");
         }
+    }
+
+    /** Returns the index at which this array takes the copy of a node: a given one, or else its end. */
+    int placeOfCopy(TreeNode original, JSObject given) {
+        int index = Js.missing(given) ? size() : Js.integer(given, "index");
+        requireRange(index, index);
+        requireAllowed(original.type());
+        return index;
     }
 
     void putNew(String key, @Nullable Object child) {

@@ -1,0 +1,139 @@
+package dev.thalweg.schema.internal;
+
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.cell.SharedCell;
+import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.dds.directory.Directory;
+import dev.thalweg.dds.gcounter.SharedGCounter;
+import dev.thalweg.dds.gset.SharedGSet;
+import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.matrix.SharedMatrix;
+import dev.thalweg.dds.ormap.OrMapMode;
+import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.dds.orset.SharedOrSet;
+import dev.thalweg.dds.pncounter.SharedPnCounter;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.tree.FieldSchema;
+import dev.thalweg.dds.tree.NodeSchema;
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.dds.twophaseset.SharedTwoPhaseSet;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonNumber;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+/** Writes what a data structure shows to an empty one of its type, with ordinary edits. A function converts each value. */
+/* It names no static member of a structure, so that a browser program gets only the code for the types that it has anyway. */
+final class StructureContents {
+    private StructureContents() {}
+
+    /** Returns false for the structures whose content is an agreement between clients, and for those of applications. */
+    static boolean canCopy(SharedObject<?, ?> object) {
+        return object instanceof SharedString || object instanceof SharedTree || object instanceof SharedMap
+                || object instanceof Directory || object instanceof SharedCell || object instanceof SharedCounter
+                || object instanceof SharedMatrix || object instanceof SharedOrMap || object instanceof SharedPnCounter
+                || object instanceof SharedGCounter || object instanceof SharedGSet || object instanceof SharedOrSet
+                || object instanceof SharedTwoPhaseSet;
+    }
+
+    static void copy(SharedObject<?, ?> from, SharedObject<?, ?> to, UnaryOperator<JsonValue> values) {
+        if (from instanceof SharedString string) {
+            TextCopy.copy(string, (SharedString) to, values);
+        } else if (from instanceof SharedTree tree && tree.initialized()) {
+            TreeNode root = tree.root();
+            ((SharedTree) to).initialize(tree.schema(), root == null ? null : of(root, values));
+        } else if (from instanceof SharedMap map) {
+            map.forEach((key, value) -> ((SharedMap) to).set(key, values.apply(value)));
+        } else if (from instanceof Directory directory) {
+            directory(directory, (Directory) to, values);
+        } else if (from instanceof SharedCell cell && cell.get() instanceof JsonValue value) {
+            ((SharedCell) to).set(values.apply(value));
+        } else if (from instanceof SharedCounter counter) {
+            ((SharedCounter) to).increment(counter.value());
+        } else if (from instanceof SharedMatrix matrix) {
+            matrix(matrix, (SharedMatrix) to, values);
+        } else if (from instanceof SharedOrMap map) {
+            orMap(map, (SharedOrMap) to, values);
+        } else if (from instanceof SharedPnCounter counter) {
+            ((SharedPnCounter) to).update(counter.increments());
+            ((SharedPnCounter) to).update(-counter.decrements());
+        } else if (from instanceof SharedGCounter counter) {
+            ((SharedGCounter) to).increment(counter.value());
+        } else if (from instanceof SharedGSet set) {
+            set.elements().forEach(((SharedGSet) to)::add);
+        } else if (from instanceof SharedOrSet set) {
+            set.elements().forEach(((SharedOrSet) to)::add);
+        } else if (from instanceof SharedTwoPhaseSet set) {
+            set.elements().forEach(((SharedTwoPhaseSet) to)::add);
+        }
+    }
+
+    /** Returns the content of a node without its identifiers, for which an insertion makes new ones. */
+    static TreeContent of(TreeNode node, UnaryOperator<JsonValue> values) {
+        return convert(node.toContent(), node.tree().schema().nodes(), values);
+    }
+
+    private static TreeContent convert(TreeContent content, Map<String, NodeSchema> types,
+            UnaryOperator<JsonValue> values) {
+        if (content instanceof TreeContent.Json leaf) {
+            return TreeContent.of(values.apply(leaf.value()));
+        }
+        if (content instanceof TreeContent.Elements array) {
+            List<TreeContent> elements = new ArrayList<>(array.elements().size());
+            array.elements().forEach(element -> elements.add(convert(element, types, values)));
+            return new TreeContent.Elements(array.type(), elements);
+        }
+        TreeContent.Fields node = (TreeContent.Fields) content;
+        Map<String, TreeContent> fields = new LinkedHashMap<>();
+        node.fields().forEach((key, child) -> {
+            if (!(types.get(node.type()) instanceof NodeSchema.ObjectNode object
+                    && object.fields().get(key) instanceof FieldSchema field
+                    && field.kind() == FieldSchema.Kind.IDENTIFIER)) {
+                fields.put(key, convert(child, types, values));
+            }
+        });
+        return new TreeContent.Fields(node.type(), fields);
+    }
+
+    private static void directory(Directory from, Directory to, UnaryOperator<JsonValue> values) {
+        from.forEach((key, value) -> to.set(key, values.apply(value)));
+        from.forEachSubDirectory((name, child) -> directory(child, to.createSubDirectory(name), values));
+    }
+
+    /* The snapshot lists only the cells that are filled. */
+    private static void matrix(SharedMatrix from, SharedMatrix to, UnaryOperator<JsonValue> values) {
+        if (from.firstWriterWins()) {
+            to.switchSetCellPolicy();
+        }
+        to.insertRows(0, from.rowCount());
+        to.insertCols(0, from.colCount());
+        for (JsonValue each : ((JsonArray) Objects.requireNonNull(((JsonObject) from.snapshot()).get("cells"))).values()) {
+            JsonArray cell = (JsonArray) each;
+            to.setCell((int) ((JsonNumber) cell.get(0)).value(), (int) ((JsonNumber) cell.get(1)).value(),
+                    values.apply(cell.get(2)));
+        }
+    }
+
+    private static void orMap(SharedOrMap from, SharedOrMap to, UnaryOperator<JsonValue> values) {
+        for (String key : from.keys()) {
+            if (from.removing(key)) {
+                continue;
+            }
+            if (from.mode() == OrMapMode.TALLY) {
+                to.increment(key, from.count(key));
+            } else if (from.register(key) instanceof JsonValue value) {
+                to.set(key, values.apply(value));
+            } else {
+                to.add(key);
+            }
+        }
+    }
+}
