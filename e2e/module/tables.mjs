@@ -12,6 +12,20 @@ const unique = (name) => `${name}-${folder.replace(/\W/g, "")}`;
 console.warn = () => {};
 
 {
+    const { list, session } = await openList(unique("slider"), options);
+    list.beginUndoStep();
+    for (const element of ["a", "b"]) {
+        list.insert(0, element);
+        await session.synced();
+        list.editWithoutUndo(() => list.insert(0, "kept"));
+    }
+    list.endUndoStep();
+    list.undo();
+    assert.deepEqual([list.length, list.get(0), list.get(1), list.canUndo], [2, "kept", "kept", false]);
+    await session.close();
+}
+
+{
     const { tables, session } = await openTables(unique("shed"), options);
     const tools = tables.table("tools");
     assert.deepEqual([tables.names(), tools.entries()], [["tools"], [["saw", { count: 1, place: "wall" }]]]);

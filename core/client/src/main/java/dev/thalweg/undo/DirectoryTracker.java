@@ -239,6 +239,8 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         private final String child;
         private final String path;
         private boolean shared;
+        /* Whether the latest undo has deleted the directory. A redo must not bring back one that others have deleted. */
+        private boolean reverted;
         /* The directory that the latest redo has created. */
         private @Nullable Directory redone;
 
@@ -255,6 +257,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         Reason revert(List<Runnable> back) {
             Directory above = root.getWorkingDirectory(parent);
             Directory directory = above == null ? null : above.getSubDirectory(child);
+            reverted = false;
             if (above == null || directory == null) {
                 return Reason.GONE;
             }
@@ -262,6 +265,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
                 return Reason.OVERWRITTEN;
             }
             perform(new PendingEdit(), () -> above.deleteSubDirectory(child));
+            reverted = true;
             return null;
         }
 
@@ -269,7 +273,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         @Nullable
         Reason reapply(List<Runnable> back) {
             Directory above = root.getWorkingDirectory(parent);
-            if (above == null || above.hasSubDirectory(child)) {
+            if (!reverted || above == null || above.hasSubDirectory(child)) {
                 return Reason.GONE;
             }
             perform(new PendingEdit(), () -> redone = above.createSubDirectory(child));

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 abstract class Part {
     final Tracker<?> tracker;
     final String what;
+    /** The number of the batch with its edit. */
+    final int batch;
     /** Whether its edit, or an undo or redo of it, was withdrawn. */
     boolean withdrawn;
     /** See {@link Step#supersede}. */
@@ -16,6 +18,7 @@ abstract class Part {
     Part(Tracker<?> tracker, String what) {
         this.tracker = tracker;
         this.what = what;
+        batch = tracker.manager.submissions.current();
     }
 
     /**

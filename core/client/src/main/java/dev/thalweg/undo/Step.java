@@ -59,6 +59,41 @@ final class Step {
         }
     }
 
+    /**
+     * Returns the parts in the order of an undo or a redo, divided into the batches of that. Each pending turn has its own: if
+     * the service rejects the turn, the batch that undoes it is withdrawn as a whole.
+     */
+    List<List<Part>> batches(boolean revert, int oldestPending) {
+        List<List<Part>> batches = new ArrayList<>();
+        List<Part> batch = new ArrayList<>();
+        int previous = 0;
+        for (int i = 0; i < parts.size(); i++) {
+            Part part = parts.get(revert ? parts.size() - 1 - i : i);
+            int number = turn > 0 && part.batch >= oldestPending ? part.batch : 0;
+            if (i > 0 && number != previous) {
+                batches.add(batch);
+                batch = new ArrayList<>();
+            }
+            previous = number;
+            batch.add(part);
+        }
+        batches.add(batch);
+        return batches;
+    }
+
+    /** Moves the parts that an undo or a redo has reached to a new step, and returns that. */
+    Step split(boolean revert, int count) {
+        Step moved = new Step(0);
+        moved.undone = revert;
+        moved.turn = turn;
+        List<Part> all = new ArrayList<>(parts);
+        parts.clear();
+        for (int i = 0; i < all.size(); i++) {
+            ((revert ? i >= all.size() - count : i < count) ? moved : this).parts.add(all.get(i));
+        }
+        return moved;
+    }
+
     private void removeSuperseded() {
         List<Part> all = new ArrayList<>(parts);
         parts.clear();

@@ -2,6 +2,7 @@ package dev.thalweg.undo;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.Submissions;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -52,6 +53,7 @@ public final class UndoRedoStackManager {
     Part applying;
     /** The trackers of the channels whose edits are being withdrawn. */
     final Set<Tracker<?>> withdrawing = new LinkedHashSet<>();
+    final Submissions submissions;
     private final Container container;
     private final int limit;
     private final ArrayDeque<Step> undo = new ArrayDeque<>();
@@ -94,6 +96,7 @@ public final class UndoRedoStackManager {
         }
         this.container = container;
         this.limit = limit;
+        submissions = ContainerRuntime.of(container).submissions;
     }
 
     /**
@@ -182,6 +185,8 @@ public final class UndoRedoStackManager {
      * Makes all edits from now on one step, until {@link #endUndoStep}, an undo, a redo or the next call of this method. Each edit is
      * still sent at once, and one that the service rejects leaves the step alone. Of the acknowledged writes to one key, field or cell,
      * the step keeps only the last one and the value from before the first.
+     *
+     * <p>The undo of an edit that is still pending is a batch of its own. If that throws an exception, the later edits stay undone.
      */
     public void beginUndoStep() {
         endGroup();
@@ -355,7 +360,7 @@ public final class UndoRedoStackManager {
             evicted = undo.removeFirst();
             evicted.forgotten = true;
         }
-        ContainerRuntime.of(container).submissions.notifyOfEdit(true, this::tell);
+        submissions.notifyOfEdit(true, this::tell);
         return step;
     }
 
@@ -449,9 +454,14 @@ public final class UndoRedoStackManager {
         List<Skipped> skipped = new ArrayList<>();
         int stepsBefore = steps;
         int parts = step.parts.size();
+        int applied = 0;
         boolean done = false;
         try {
-            container.runTransaction(() -> apply(step, revert, back, skipped));
+            for (List<Part> batch : step.batches(revert, submissions.oldestPending())) {
+                container.runTransaction(() -> apply(batch, revert, back, skipped));
+                applied += batch.size();
+                back.clear();
+            }
             done = true;
         } finally {
             applying = null;
@@ -466,6 +476,9 @@ public final class UndoRedoStackManager {
                 for (int i = back.size() - 1; i >= 0; i--) {
                     back.get(i).run();
                 }
+                if (applied > 0) {
+                    to.addLast(step.split(revert, applied));
+                }
                 from.addLast(step);
             }
             tell();
@@ -479,10 +492,8 @@ public final class UndoRedoStackManager {
         return outcome;
     }
 
-    private void apply(Step step, boolean revert, List<Runnable> back, List<Skipped> skipped) {
-        int size = step.parts.size();
-        for (int i = 0; i < size; i++) {
-            Part part = step.parts.get(revert ? size - 1 - i : i);
+    private void apply(List<Part> batch, boolean revert, List<Runnable> back, List<Skipped> skipped) {
+        for (Part part : batch) {
             applying = part;
             Reason reason = part.tracker.closed ? Reason.UNTRACKED : part.isBlocked() ? Reason.OVERWRITTEN
                     : revert ? part.revert(back) : part.reapply(back);

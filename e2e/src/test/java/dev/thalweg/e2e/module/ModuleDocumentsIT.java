@@ -97,6 +97,12 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void applicationsChooseTheStepsOfUndoAndCopyNodes() throws Exception {
+        assertThat(run("steps.mjs", "thalweg-app.js")).containsExactly("drag", "stamp", "copy", "separate stack",
+                "local-first");
+    }
+
+    @Test
     void oneUndoStackCoversTheDocument() throws Exception {
         assertThat(run("undo.mjs", "thalweg-full.js")).containsExactly("handles", "editors", "without the option");
         assertThat(run("undo-restore.mjs", "thalweg-full.js")).containsExactly("of another user", "own", "offline");

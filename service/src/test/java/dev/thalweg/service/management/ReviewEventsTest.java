@@ -6,8 +6,11 @@ import static dev.thalweg.service.management.Setting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -20,12 +23,14 @@ import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.comments.ReviewEvent;
 import dev.thalweg.jvm.comments.ReviewEvents;
 import dev.thalweg.jvm.comments.Target;
+import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestion;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.schema.TypedTree;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -508,6 +513,29 @@ class ReviewEventsTest {
                 .returns("Ask @Cem", ReviewEvent.Mentioned::excerpt);
         assertThat(take()).containsExactly("ada mentions cem in a text", "bob writes Cut", "bob writes Pasted",
                 "bob mentions cem in a text");
+    }
+
+    @Test
+    void theMentionsInTheCopyOfANodeNotifyNobody() {
+        edit(ada, page -> {
+            SharedString text = page.objects().create(SharedString.TYPE);
+            text.insertMarker(0, 1, MENTION);
+            text.insertMarker(1, 1, MENTION.with("$.key", JsonValue.of("first")));
+            SharedTree tree = page.objects().create(SharedTree.TYPE);
+            TypedTree.over(tree, TreeTypes.array("board", "Texts", Handle.class))
+                    .initialize(List.of(page.objects().handle(text)));
+            page.fields().set("tree", page.objects().handle(tree).toJson());
+        });
+        assertThat(news()).containsExactly("ada mentions cem in a text", "ada mentions cem in a text");
+        edit(bob, page -> {
+            TreeNode texts = page.objects().find(Handle.read(page.fields().get("tree")), SharedTree.TYPE).orElseThrow()
+                    .root();
+            page.objects().copy(texts.get(0), texts::add);
+        });
+        undo(bob);
+        assertThat(bob.redo()).isTrue();
+        settle(bob);
+        assertThat(news()).isEmpty();
     }
 
     private static void addCard(Page page, String key, JsonObject mention) {

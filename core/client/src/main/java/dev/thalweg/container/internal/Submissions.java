@@ -452,6 +452,17 @@ public final class Submissions implements BatchOrder {
         return made + (burst.operations.isEmpty() ? 0 : 1) + (outbox.size() > 0 ? 1 : 0);
     }
 
+    /** Returns the number of the batch that gets the operations of this turn, or a later one. */
+    public int current() {
+        return made + (burst.operations.isEmpty() ? 1 : 2);
+    }
+
+    /** Returns a number below which the service has decided on all batches. */
+    public int oldestPending() {
+        PendingBatch first = pending.batches.peekFirst();
+        return first == null ? made + 1 : first.number;
+    }
+
     @Override
     public int rejected() {
         return rejected;

@@ -76,11 +76,21 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
     /* An undo that would bring back a withdrawn value brings back the one before it. */
     private void restore(MatrixOperation operation, Write write, @Nullable JsonValue value) {
         if (!Objects.equals(value, write.value)) {
+            showToNext(write, value);
             write.value = value;
             operation.value = value;
             if (write.newer == null && !write.lost) {
                 kernel.changed(write.row, write.column, value);
             }
+        }
+    }
+
+    /* The next write would otherwise take that value for another client's, and the pending undos would keep it. */
+    private static void showToNext(Write write, @Nullable JsonValue instead) {
+        Write next = write.newer;
+        if (next != null && next.fills() == null && write.fills() == null
+                && Objects.equals(next.replaced, write.value)) {
+            next.replaced = instead;
         }
     }
 
@@ -97,6 +107,9 @@ final class MatrixWithdrawal extends SequenceWithdrawal<MatrixOperation, MatrixE
             } else if (axis != null) {
                 returning.add(axis);
             }
+        }
+        if (operation.write != null) {
+            showToNext(operation.write, operation.write.replaced);
         }
         // This works for any pending operation. The events stay in the queue.
         kernel.dropOldest(operation);

@@ -168,7 +168,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
             }
             if (step.target instanceof Slot slot && step.node != null && !step.node.exists()) {
                 replaced.put(step.node, slot.node);
-            } else if (step.target != null && step.node != null && step.node.placed()) {
+            } else if (step.target instanceof Cell && step.node != null && step.node.placed()) {
                 unmoved.put(step.node, step.target.owner);
             } else if (step.moves() && step.node != null && !kernel.duplicates.identity(step.node).isEmpty()) {
                 unreturned.add(step.node);
