@@ -21,7 +21,9 @@ const board = viewOf(ada);
 function open(name) {
     return service.client(name).open("board", { initialObjects: { root: SharedMap, tree: SharedTree } }, {
         initialize(objects) {
-            objects.root.set("circle", { x: 0 }).set("square", { x: 0 }).set("title", "one");
+            objects.root.set("circle", { x: 0 });
+            objects.root.set("square", { x: 0 });
+            objects.root.set("title", "one");
             objects.tree.viewWith(configuration).initialize({ todo: [], done: [] });
         },
     });

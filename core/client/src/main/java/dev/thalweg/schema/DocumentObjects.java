@@ -70,7 +70,7 @@ public final class DocumentObjects {
     public void copy(TreeNode node, Consumer<TreeContent> insert) {
         // Throws for the tree of another document.
         var _ = handle(node.tree());
-        NodeCopy.copy(node, insert);
+        new NodeCopy(node).insert(insert);
     }
 
     /** Returns an initial object by its key, also if the type does not declare it. */

@@ -127,17 +127,17 @@ public final class TypedNode<T> {
      * @throws IllegalArgumentException if this is not in an array, or has a handle whose structure cannot be copied
      */
     public TypedNode<T> copy() {
-        return new TypedNode<>(NodeCopy.beside(node), type);
+        return new TypedNode<>(new NodeCopy(node).beside(), type);
     }
 
     /** Does the same as {@link #copy}, but inserts the copy into any array of the document. */
     public TypedNode<T> copyTo(TypedArrayNode<? super T> array, int index) {
-        return new TypedNode<>(NodeCopy.into(node, array.node(), index), type);
+        return new TypedNode<>(new NodeCopy(node).into(array.node(), index), type);
     }
 
     /** Does the same as {@link #copy}, but puts the copy under a key of any object or map of the document. */
     public TypedNode<T> copyTo(TypedNode<?> parent, String key) {
-        return new TypedNode<>(NodeCopy.into(node, parent.node, parent.variant().key(key)), type);
+        return new TypedNode<>(new NodeCopy(node).into(parent.node, parent.variant().key(key)), type);
     }
 
     /**

@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Copies a node of a tree within its document, together with the data structures to which its handles lead. */
 public final class NodeCopy {
+    private final TreeNode node;
+    private final Function<SharedObject<?, ?>, StructureContents.@Nullable Writer> writers;
     private final ContainerRuntime container;
     /* The parts, and the node's own tree, which is around it and not behind it. */
     private final Set<@Nullable Channel> staying;
@@ -34,54 +36,63 @@ public final class NodeCopy {
     /* A queue, because a chain of structures can be longer than the stack permits. */
     private final ArrayDeque<SharedObject<?, ?>> due = new ArrayDeque<>();
 
-    private NodeCopy(Channel tree) {
+    /** Prepares one copy. */
+    public NodeCopy(TreeNode node) {
+        this(node, StructureContents::ofAny);
+    }
+
+    /** Does the same for a browser program, which must not get the code of structures that it lacks. */
+    public NodeCopy(TreeNode node, Function<SharedObject<?, ?>, StructureContents.@Nullable Writer> writers) {
+        this.node = node;
+        this.writers = writers;
+        Channel tree = channel(node);
         container = tree.container;
         staying = new HashSet<>(container.initial.all().values());
         staying.add(tree);
     }
 
     /** Puts a copy behind its original, and returns it. */
-    public static TreeNode beside(TreeNode node) {
+    public TreeNode beside() {
         TreeNode array = node.parent();
         if (array == null || node.index() < 0) {
             throw new IllegalArgumentException(
                     "the node of type " + node.type() + " is not in an array: name the place of its copy");
         }
-        return into(node, array, node.index() + 1);
+        return into(array, node.index() + 1);
     }
 
     /** Inserts a copy into an array, and returns it. */
-    public static TreeNode into(TreeNode node, TreeNode array, int index) {
-        requireSameDocument(node, array);
+    public TreeNode into(TreeNode array, int index) {
+        requireSameDocument(array);
         List<TreeNode> inserted = new ArrayList<>(1);
-        copy(node, content -> inserted.addAll(array.insert(index, List.of(content))));
+        insert(content -> inserted.addAll(array.insert(index, List.of(content))));
         return inserted.get(0);
     }
 
     /** Puts a copy under a key of an object or a map, and returns it. */
-    public static TreeNode into(TreeNode node, TreeNode parent, String key) {
-        requireSameDocument(node, parent);
-        copy(node, content -> parent.set(key, content));
+    public TreeNode into(TreeNode parent, String key) {
+        requireSameDocument(parent);
+        insert(content -> parent.set(key, content));
         return Objects.requireNonNull(parent.get(key));
     }
 
     /** Copies the structures, and passes the content of the node's copy to a function in the same transaction. */
-    public static void copy(TreeNode node, Consumer<TreeContent> insert) {
-        NodeCopy copy = new NodeCopy(channel(node));
-        var _ = StructureContents.of(node, copy::check);
-        while (!copy.due.isEmpty()) {
-            SharedObject<?, ?> next = copy.due.removeFirst();
-            var _ = copy.check(next instanceof SharedTree tree && tree.root() instanceof TreeNode root ? root.toJson()
+    public void insert(Consumer<TreeContent> insert) {
+        var _ = StructureContents.of(node, this::check);
+        while (!due.isEmpty()) {
+            SharedObject<?, ?> next = due.removeFirst();
+            var _ = check(next instanceof SharedTree tree && tree.root() instanceof TreeNode root ? root.toJson()
                     : next.snapshot());
         }
-        copy.container.runTransaction(() -> {
+        container.runTransaction(() -> {
             List<TreeContent> content = new ArrayList<>(1);
             // An undo only has to remove the node. The structures stay as they are for its redo.
-            copy.container.editWithoutUndo(() -> {
-                content.add(StructureContents.of(node, copy::withCopies));
-                while (!copy.due.isEmpty()) {
-                    SharedObject<?, ?> next = copy.due.removeFirst();
-                    StructureContents.copy(next, Objects.requireNonNull(copy.copies.get(next)), copy::withCopies);
+            container.editWithoutUndo(() -> {
+                content.add(StructureContents.of(node, this::withCopies));
+                while (!due.isEmpty()) {
+                    SharedObject<?, ?> next = due.removeFirst();
+                    Objects.requireNonNull(writers.apply(next))
+                            .write(Objects.requireNonNull(copies.get(next)), this::withCopies);
                 }
             });
             insert.accept(content.get(0));
@@ -95,8 +106,8 @@ public final class NodeCopy {
         return channel;
     }
 
-    private static void requireSameDocument(TreeNode node, TreeNode target) {
-        if (channel(node).container != channel(target).container) {
+    private void requireSameDocument(TreeNode target) {
+        if (container != channel(target).container) {
             throw new IllegalArgumentException(
                     "the node of type " + node.type() + " can be copied only within its document");
         }
@@ -142,7 +153,7 @@ public final class NodeCopy {
 
     private SharedObject<?, ?> structure(Handle handle) {
         Resolved found = container.resolve(handle);
-        if (found instanceof Resolved.Structure structure && StructureContents.canCopy(structure.object())) {
+        if (found instanceof Resolved.Structure structure && writers.apply(structure.object()) != null) {
             return structure.object();
         }
         throw new IllegalArgumentException("the node cannot be copied, because its handle " + handle.path()

@@ -4,6 +4,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.Directory;
+import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.gcounter.SharedGCounter;
 import dev.thalweg.dds.gset.SharedGSet;
 import dev.thalweg.dds.map.SharedMap;
@@ -29,51 +30,56 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/** Writes what a data structure shows to an empty one of its type, with ordinary edits. A function converts each value. */
-/* It names no static member of a structure, so that a browser program gets only the code for the types that it has anyway. */
-final class StructureContents {
-    private StructureContents() {}
-
-    /** Returns false for the structures whose content is an agreement between clients, and for those of applications. */
-    static boolean canCopy(SharedObject<?, ?> object) {
-        return object instanceof SharedString || object instanceof SharedTree || object instanceof SharedMap
-                || object instanceof Directory || object instanceof SharedCell || object instanceof SharedCounter
-                || object instanceof SharedMatrix || object instanceof SharedOrMap || object instanceof SharedPnCounter
-                || object instanceof SharedGCounter || object instanceof SharedGSet || object instanceof SharedOrSet
-                || object instanceof SharedTwoPhaseSet;
+/** Writes what a data structure shows to an empty one of its type, with ordinary edits. */
+public final class StructureContents {
+    /** Writes the content of one structure. */
+    public interface Writer {
+        /** Fills an empty structure. The function converts each value. */
+        void write(SharedObject<?, ?> to, UnaryOperator<JsonValue> values);
     }
 
-    static void copy(SharedObject<?, ?> from, SharedObject<?, ?> to, UnaryOperator<JsonValue> values) {
-        if (from instanceof SharedString string) {
-            TextCopy.copy(string, (SharedString) to, values);
-        } else if (from instanceof SharedTree tree && tree.initialized()) {
-            TreeNode root = tree.root();
-            ((SharedTree) to).initialize(tree.schema(), root == null ? null : of(root, values));
-        } else if (from instanceof SharedMap map) {
-            map.forEach((key, value) -> ((SharedMap) to).set(key, values.apply(value)));
-        } else if (from instanceof Directory directory) {
-            directory(directory, (Directory) to, values);
-        } else if (from instanceof SharedCell cell && cell.get() instanceof JsonValue value) {
-            ((SharedCell) to).set(values.apply(value));
-        } else if (from instanceof SharedCounter counter) {
-            ((SharedCounter) to).increment(counter.value());
-        } else if (from instanceof SharedMatrix matrix) {
-            matrix(matrix, (SharedMatrix) to, values);
-        } else if (from instanceof SharedOrMap map) {
-            orMap(map, (SharedOrMap) to, values);
-        } else if (from instanceof SharedPnCounter counter) {
-            ((SharedPnCounter) to).update(counter.increments());
-            ((SharedPnCounter) to).update(-counter.decrements());
-        } else if (from instanceof SharedGCounter counter) {
-            ((SharedGCounter) to).increment(counter.value());
-        } else if (from instanceof SharedGSet set) {
-            set.elements().forEach(((SharedGSet) to)::add);
-        } else if (from instanceof SharedOrSet set) {
-            set.elements().forEach(((SharedOrSet) to)::add);
-        } else if (from instanceof SharedTwoPhaseSet set) {
-            set.elements().forEach(((SharedTwoPhaseSet) to)::add);
-        }
+    private StructureContents() {}
+
+    /** Returns the writer for a string, a tree or a map, which all browser programs with trees have; otherwise null. */
+    public static @Nullable Writer ofCommon(SharedObject<?, ?> from) {
+        return switch (from) {
+            case SharedString string -> (to, values) -> TextCopy.copy(string, (SharedString) to, values);
+            case SharedTree tree -> (to, values) -> {
+                TreeNode root = tree.root();
+                if (tree.initialized()) {
+                    ((SharedTree) to).initialize(tree.schema(), root == null ? null : of(root, values));
+                }
+            };
+            case SharedMap map -> (to, values) -> map
+                    .forEach((key, value) -> ((SharedMap) to).set(key, values.apply(value)));
+            default -> null;
+        };
+    }
+
+    /** Returns the writer for any structure, or null if its content is an agreement between clients, or it is an application's. */
+    public static @Nullable Writer ofAny(SharedObject<?, ?> from) {
+        return switch (from) {
+            case SharedDirectory directory -> (to, values) -> directory(directory, (Directory) to, values);
+            case SharedCell cell -> (to, values) -> {
+                if (cell.get() instanceof JsonValue value) {
+                    ((SharedCell) to).set(values.apply(value));
+                }
+            };
+            case SharedMatrix matrix -> (to, values) -> matrix(matrix, (SharedMatrix) to, values);
+            case SharedOrMap map -> (to, values) -> orMap(map, (SharedOrMap) to, values);
+            case SharedCounter counter -> (to, values) -> ((SharedCounter) to).increment(counter.value());
+            case SharedPnCounter counter -> (to, values) -> {
+                ((SharedPnCounter) to).update(counter.increments());
+                ((SharedPnCounter) to).update(-counter.decrements());
+            };
+            case SharedGCounter counter -> (to, values) -> ((SharedGCounter) to).increment(counter.value());
+            case SharedGSet set -> (to, values) -> set.elements().forEach(((SharedGSet) to)::add);
+            case SharedOrSet set -> (to, values) -> set.elements().forEach(((SharedOrSet) to)::add);
+            case SharedTwoPhaseSet set -> (to, values) -> set.elements().forEach(((SharedTwoPhaseSet) to)::add);
+            default -> ofCommon(from);
+        };
     }
 
     /** Returns the content of a node without its identifiers, for which an insertion makes new ones. */

@@ -1,10 +1,15 @@
 package dev.thalweg.web.module.internal.tree;
 
+import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.schema.internal.NodeCopy;
+import dev.thalweg.schema.internal.StructureContents;
+import dev.thalweg.schema.internal.StructureContents.Writer;
+import dev.thalweg.web.module.AppModule;
+import dev.thalweg.web.module.internal.OmittedFrom;
 import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
 import java.util.ArrayList;
@@ -88,11 +93,18 @@ public final class JsTree {
         if (from == null || to == null) {
             throw new IllegalStateException("a copy needs nodes that have been inserted into a tree");
         }
+        NodeCopy copy = new NodeCopy(from,
+                object -> anyWriter(object) instanceof Writer writer ? writer : StructureContents.ofCommon(object));
         List<TreeNode> made = new ArrayList<>(1);
-        target.schema().write(() -> made.add(Js.missing(parent) ? NodeCopy.beside(from)
-                : to.kind() == TreeNode.Kind.ARRAY ? NodeCopy.into(from, to, target.placeOfCopy(from, key))
-                        : NodeCopy.into(from, to, storedKey(target.type, Js.text(key, "key")))));
+        target.schema().write(() -> made.add(Js.missing(parent) ? copy.beside()
+                : to.kind() == TreeNode.Kind.ARRAY ? copy.into(to, target.placeOfCopy(from, key))
+                        : copy.into(to, storedKey(target.type, Js.text(key, "key")))));
         return TreeItem.out(made.get(0), target.schema());
+    }
+
+    @OmittedFrom(AppModule.class)
+    private static @Nullable Writer anyWriter(SharedObject<?, ?> object) {
+        return StructureContents.ofAny(object);
     }
 
     private static String storedKey(TreeType type, String name) {
