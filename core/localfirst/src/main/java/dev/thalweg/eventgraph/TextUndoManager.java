@@ -119,7 +119,8 @@ public final class TextUndoManager extends UndoManager<TextChange> {
             int unit = units.deletedBy(event);
             int end = unit < first ? first : graph.end(graph.runAt(unit));
             int limit = Math.min(to - event, end - unit);
-            int count = units.consecutiveDeletions(event, unit < first ? limit : alike(graph.id(unit).sequence(), limit));
+            int count = units.consecutiveDeletions(event,
+                    unit < first ? limit : alike(graph.id(unit).sequence(), limit));
             if (unit < first || isForeign(graph.id(unit))) {
                 deleted.add(unit, count);
             }

@@ -121,7 +121,8 @@ public final class StructureContents {
         }
         to.insertRows(0, from.rowCount());
         to.insertCols(0, from.colCount());
-        for (JsonValue each : ((JsonArray) Objects.requireNonNull(((JsonObject) from.snapshot()).get("cells"))).values()) {
+        for (JsonValue each : ((JsonArray) Objects.requireNonNull(((JsonObject) from.snapshot()).get("cells")))
+                .values()) {
             JsonArray cell = (JsonArray) each;
             to.setCell((int) ((JsonNumber) cell.get(0)).value(), (int) ((JsonNumber) cell.get(1)).value(),
                     values.apply(cell.get(2)));
