@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { Follower } from "./node_modules/thalweg/comments/follower.js";
 import { Anchor } from "./node_modules/thalweg/comments/following.js";
 import { replay } from "./node_modules/thalweg/comments/replay.js";
-import { surroundingsAt } from "./node_modules/thalweg/comments/surroundings.js";
+import { Neighbours, surroundingsAt } from "./node_modules/thalweg/comments/surroundings.js";
 
 for (const { name, text: marked, edits, result } of JSON.parse(readFileSync("../../jvm/src/test/resources/following.json", "utf8"))) {
     test(name, async () => {
@@ -49,3 +49,19 @@ test("replacing the whole words of each thread, and taking that back, reads the 
     assert.deepEqual(anchors.map(({ from, to }) => ({ from, to })), ranges);
     assert.ok(mock.callCount() < 50 * anchors.length, `${mock.callCount()} reads`);
 });
+
+for (const [change, others] of [["deleted", ""], ["replaced", "lessor"]]) {
+    test(`one undo of words that were ${change} in equal lines takes each thread to its own line, without comparing all lines`, (t) => {
+        const line = "The tenant waters the garden.\n";
+        const follower = new Follower([{ insert: line.repeat(300) }]);
+        const ranges = Array.from({ length: 300 }, (_, i) => ({ from: i * line.length + 4, to: i * line.length + 10 }));
+        const anchors = ranges.map((range, i) => Object.assign(new Anchor(`t${i}`, { quote: "tenant" }), range, { gone: false }));
+        const inEachLine = (before, after) => ranges.flatMap(() =>
+            [{ retain: 4 }, after && { insert: after }, before && { delete: before.length }, { retain: line.length - 10 }].filter(Boolean));
+        follower.follow(anchors, inEachLine("tenant", others));
+        const { mock } = t.mock.method(Neighbours.prototype, "identify");
+        follower.follow(anchors, inEachLine(others, "tenant"));
+        assert.deepEqual(anchors.map(({ from, to }) => ({ from, to })), ranges);
+        assert.ok(mock.callCount() < 5 * anchors.length, `${mock.callCount()} comparisons`);
+    });
+}

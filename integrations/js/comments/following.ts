@@ -1,12 +1,15 @@
 // Follows the words of a thread through edits. For a text, undo, pasting and moving insert new characters, so deleted words
 // are remembered and recognized when they come back.
 
+import { firstIndex } from "../internal/search.js";
 import type { Characters, Replacement, TextRange } from "./characters.js";
 import type { Quotation, Surroundings } from "./store.js";
 import { compare, contextOf, MIN_AGREEMENT, Neighbours, surroundingsOf, type Context } from "./surroundings.js";
 
 /* Each press of the backspace key at the end of the words is one. */
 const MAX_LOSSES = 100;
+/* With more, it is faster to look at the old place than to rule out each occurrence. */
+const FEW_INSERTIONS = 16;
 
 /** The words of a thread before an edit deleted their first or last character. */
 interface Loss extends Context {
@@ -58,11 +61,26 @@ function agreement(one: Context, other: Context): number {
 const endOf = ({ at, inserted }: Replacement) => at + inserted.length;
 const overlap = (one: TextRange, other: TextRange) => Math.max(0, Math.min(one.to, other.to) - Math.max(one.from, other.from));
 
+/* Returns the items that touch a range. Their starts and their ends must be in ascending order. */
+function touching<T>(items: readonly T[], { from, to }: TextRange, rangeOf: (item: T) => TextRange): T[] {
+    return items.slice(firstIndex(items, (each) => rangeOf(each).to >= from), firstIndex(items, (each) => rangeOf(each).from > to));
+}
+
 /** Some words of which a part was inserted. */
 interface Occurrence {
     readonly range: TextRange;
     readonly insertion: Replacement;
+    /** The range of both. */
+    readonly extent: TextRange;
     readonly neighbours: Neighbours;
+}
+
+/** An occurrence that a thread can move to. `sides` counts those at which it has the old context. */
+interface Match {
+    readonly range: TextRange;
+    readonly sides: number;
+    readonly score: number;
+    readonly distance: number;
 }
 
 /** The insertions of one change, in a text that has them. */
@@ -74,6 +92,7 @@ export class Insertions {
     #margin = -1;
     /* Many threads may have lost the same words. */
     readonly #found = new Map<string, Occurrence[]>();
+    #byText: Map<string, Replacement> | undefined;
 
     constructor(readonly characters: Characters, replacements: readonly Replacement[]) {
         this.all = replacements.filter(({ inserted }) => inserted !== "");
@@ -81,6 +100,16 @@ export class Insertions {
 
     occurrences(words: string): readonly Occurrence[] {
         return this.#found.get(words) ?? this.#search(words);
+    }
+
+    /** Returns the occurrences that touch a range, or whose insertions do. */
+    near(words: string, range: TextRange): Occurrence[] {
+        return touching(this.occurrences(words), range, ({ extent }) => extent);
+    }
+
+    /** Returns the first insertion that is a cut, apart from outer white space. */
+    ofCut(cut: string): Replacement | undefined {
+        return (this.#byText ??= new Map(this.all.toReversed().map((each) => [each.inserted.trim(), each]))).get(cut);
     }
 
     #search(words: string): Occurrence[] {
@@ -97,8 +126,9 @@ export class Insertions {
                 next++;
             }
             if (next < all.length && all[next]!.at < from + words.length) {
-                const range = { from, to: from + words.length };
-                found.push({ range, insertion: all[next]!, neighbours: new Neighbours(this.characters, range) });
+                const [range, insertion] = [{ from, to: from + words.length }, all[next]!];
+                const extent = { from: Math.min(from, insertion.at), to: Math.max(range.to, endOf(insertion)) };
+                found.push({ range, insertion, extent, neighbours: new Neighbours(this.characters, range) });
                 this.#found.set(words, found);
             }
         }
@@ -107,8 +137,8 @@ export class Insertions {
 
     /** Returns whether some characters were inserted at a position. */
     has(characters: string, position: number): boolean {
-        return characters !== ""
-            && this.all.some(({ at, inserted }) => position >= at && inserted.startsWith(characters, position - at));
+        const next = characters === "" ? undefined : this.all[firstIndex(this.all, (each) => endOf(each) > position)];
+        return next !== undefined && position >= next.at && next.inserted.startsWith(characters, position - next.at);
     }
 }
 
@@ -174,14 +204,15 @@ export class Anchor {
      */
     follow(characters: Characters, replacements: readonly Replacement[]): "slid" | "moved" | undefined {
         const { from, to } = this;
-        const first = replacements.find((each) => each.from <= from && from < each.to);
-        const last = replacements.find((each) => each.from < to && to <= each.to);
+        const near = touching(replacements, this, (each) => each);
+        const first = near.find((each) => each.from <= from && from < each.to);
+        const last = near.find((each) => each.from < to && to <= each.to);
         const shifted = (position: number) => {
-            const previous = replacements.findLast((each) => each.to <= position);
+            const previous = replacements[firstIndex(replacements, (each) => each.to > position) - 1];
             return previous ? position - previous.to + endOf(previous) : position;
         };
         if (from === to) {
-            this.from = this.to = replacements.find((each) => each.from <= from && from <= each.to)?.at ?? shifted(from);
+            this.from = this.to = near[0]?.at ?? shifted(from);
             return undefined;
         }
         if (first ?? last) {
@@ -214,7 +245,7 @@ export class Anchor {
                 right: deleted.after.length,
                 cut: cutOf(characters, replacements),
                 offset: range.from - (first?.from ?? range.from),
-                major: 2 * replacements.reduce((sum, each) => sum + overlap(each, range), 0) > range.to - range.from,
+                major: 2 * touching(replacements, range, (each) => each).reduce((sum, each) => sum + overlap(each, range), 0) > range.to - range.from,
                 recovered: false,
                 head: first && !isWhole ? characters.slice(this.from, first.to) : "",
                 tail: last && !isWhole ? characters.slice(last.from, this.to) : "",
@@ -234,7 +265,8 @@ export class Anchor {
         const kept = this.#kept ?? this;
         const latest = this.#latest;
         this.#kept = this.#latest = undefined;
-        if (insertions.all.length === 0 || !this.gone && this.reach < 0 || !this.#isConcerned(insertions, latest)) {
+        const { length } = insertions.all;
+        if (length === 0 || !this.gone && this.reach < 0 || length <= FEW_INSERTIONS && !this.#isConcerned(insertions, latest)) {
             return false;
         }
         const isLost = latest?.major === true || !this.words(insertions.characters);
@@ -263,7 +295,7 @@ export class Anchor {
         return this.from !== from || this.to !== to;
     }
 
-    /* Each change asks all threads that wait for words, so this only compares. */
+    /* Each small change asks all threads that wait for words, so this only compares. */
     #isConcerned(insertions: Insertions, latest: Loss | undefined): boolean {
         for (const loss of this.#losses) {
             if (insertions.has(loss.head, this.from - loss.head.length) || insertions.has(loss.tail, this.to)
@@ -275,20 +307,27 @@ export class Anchor {
     }
 
     /* Rules out most of the occurrences that `#find` would not take. */
-    #mayBe({ range, insertion, neighbours }: Occurrence, loss: Loss, latest: Loss | undefined): boolean {
-        if (Math.min(range.from, insertion.at) <= this.to && this.from <= Math.max(range.to, endOf(insertion))) {
+    #mayBe({ extent, neighbours }: Occurrence, loss: Loss, latest: Loss | undefined): boolean {
+        if (extent.from <= this.to && this.from <= extent.to) {
             return true;
         }
         return loss === this.#losses[0] ? neighbours.match(this.#surroundings) : !this.#overwritten || loss === latest || neighbours.identify(loss);
     }
 
-    /* Equal words are not enough: they must be at the old place, or have come with their old neighbours. */
+    /* No occurrence is better than one at the old place with both old neighbours. An undo may bring back thousands of others. */
     #find(loss: Loss, insertions: Insertions, kept: TextRange, latest: Loss | undefined): TextRange | undefined {
-        let best: { range: TextRange; score: number; distance: number } | undefined;
+        const bestOf = (occurrences: readonly Occurrence[]) => this.#best(occurrences, loss, insertions, kept, latest);
+        const near = bestOf(insertions.near(loss.words, this));
+        return (near?.sides === 2 ? near : bestOf(insertions.occurrences(loss.words).filter((each) => this.#mayBe(each, loss, latest))))?.range;
+    }
+
+    /* Equal words are not enough: they must be at the old place, or have come with their old neighbours. */
+    #best(occurrences: readonly Occurrence[], loss: Loss, insertions: Insertions, kept: TextRange, latest: Loss | undefined): Match | undefined {
+        let best: Match | undefined;
         const { characters } = insertions;
         const rest = this.words(characters, kept);
-        const whole = loss.cut === "" ? undefined : insertions.all.find(({ inserted }) => inserted.trim() === loss.cut);
-        for (const { range, insertion, neighbours } of insertions.occurrences(loss.words).filter((each) => this.#mayBe(each, loss, latest))) {
+        const whole = loss.cut === "" ? undefined : insertions.ofCut(loss.cut);
+        for (const { range, insertion, neighbours } of occurrences) {
             const stored = loss === this.#losses[0] ? compare(characters, range, this.#surroundings) : undefined;
             const { context } = neighbours;
             const sides = stored?.sides ?? Number(context.before === loss.before) + Number(context.after === loss.after);
@@ -305,10 +344,10 @@ export class Anchor {
             if (isHere || (loss.major || loss === latest) && isElsewhere) {
                 const distance = Math.abs(range.from - insertion.at - loss.offset);
                 if (!best || score > best.score || score === best.score && distance < best.distance) {
-                    best = { range, score, distance };
+                    best = { range, sides, score, distance };
                 }
             }
         }
-        return best?.range;
+        return best;
     }
 }

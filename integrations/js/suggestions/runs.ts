@@ -3,6 +3,7 @@
 import type { TextRange } from "../comments/characters.js";
 import { BLOCK_END, type Span } from "../internal/blocks.js";
 import { growthOf } from "../internal/edits.js";
+import { firstIndex } from "../internal/search.js";
 import { hasSuggestionKeys } from "../internal/suggested.js";
 import { changesOf } from "../prosemirror/spans.js";
 import { same } from "../stores/store.js";
@@ -78,7 +79,7 @@ export class Runs {
     /** Returns the runs that overlap a range. */
     within(from: number, to: number): Run[] {
         this.#refresh();
-        return this.#runs.slice(this.#search((run) => run.to > from), this.#search((run) => run.from >= to));
+        return this.#runs.slice(firstIndex(this.#runs, (run) => run.to > from), firstIndex(this.#runs, (run) => run.from >= to));
     }
 
     /**
@@ -112,7 +113,7 @@ export class Runs {
         const spans: Span[] = [];
         let end = 0;
         for (const { from } of [...this.#entries.get(id)?.runs ?? []].sort((one, other) => one.from - other.from)) {
-            let first = this.#search((run) => run.to > from);
+            let first = firstIndex(this.#runs, (run) => run.to > from);
             if (first >= end) {
                 while (joinsNext(first - 1)) {
                     first--;
@@ -166,16 +167,6 @@ export class Runs {
         return this.#listed[entry.index] === entry && start < (next ? startOf(next) : Infinity) && (!previous || startOf(previous) < start);
     }
 
-    /* Returns the index of the first run that passes a test, which all later ones pass, too. */
-    #search(test: (run: Run) => boolean): number {
-        let [low, high] = [0, this.#runs.length];
-        while (low < high) {
-            const middle = (low + high) >>> 1;
-            [low, high] = test(this.#runs[middle]!) ? [low, middle] : [middle + 1, high];
-        }
-        return low;
-    }
-
     #follow(all: readonly Edit[]): void {
         const version = this.#version;
         for (const { at, length, edits } of changesOf(all, MAX_SEPARATE_CHANGES).reverse()) {
@@ -186,8 +177,8 @@ export class Runs {
             }
             // Ordinary typing changes only the runs that it divides. Other edits also change those at their ends.
             const reach = length === 0 && this.#unread.size === 0 && !hasSuggestionKeys(edits) ? 0 : 1;
-            const end = this.#search((run) => run.from >= at + length + reach);
-            let first = this.#search((run) => run.to + reach > at);
+            const end = firstIndex(this.#runs, (run) => run.from >= at + length + reach);
+            let first = firstIndex(this.#runs, (run) => run.to + reach > at);
             // The format of a block is listed with the words that follow it.
             for (let i = first - 1; i >= 0 && runs[i]!.to + MAX_BLOCK_TEXT > at; i--) {
                 first = runs[i]!.blockText === undefined ? first : i;
@@ -222,7 +213,7 @@ export class Runs {
         // In a transaction, and for earlier listeners, the text is ahead of its events.
         if (this.#length === this.text.length) {
             for (const unread of this.#unread) {
-                const index = this.#runs.indexOf(unread, this.#search((run) => run.to >= unread.to));
+                const index = this.#runs.indexOf(unread, firstIndex(this.#runs, (run) => run.to >= unread.to));
                 this.#replace(index, index + 1, this.#read(unread.from, unread.to));
             }
             for (const entry of this.#emptied.splice(0).filter(({ runs }) => runs.size === 0)) {
