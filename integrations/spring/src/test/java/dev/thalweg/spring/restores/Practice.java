@@ -54,10 +54,11 @@ class Practice {
     /** How often the hook has run. */
     static final AtomicInteger WRITES = new AtomicInteger();
 
-    record Page(SharedTree form, SharedString notes) {}
+    record Page(SharedTree form, SharedString notes, SharedString report) {}
 
     static final DocumentType<Page> PAGE = DocumentType
-            .of(parts -> new Page(parts.object("form", SharedTree.TYPE), parts.object("notes", SharedString.TYPE)));
+            .of(parts -> new Page(parts.object("form", SharedTree.TYPE), parts.object("notes", SharedString.TYPE),
+                    parts.object("report", SharedString.TYPE)));
 
     @Entity(name = "Client")
     static class Client {
@@ -74,6 +75,8 @@ class Practice {
         Long fee;
         int petCount;
         String notes;
+        @Column(length = 10_000)
+        String report;
         @ManyToOne
         Breed favourite;
         @OneToMany(cascade = CascadeType.ALL)
@@ -194,11 +197,11 @@ class Practice {
         return (user, id) -> Optional.of(DocumentRole.EDITOR);
     }
 
-    /* Both releases have the text, but only the second links it. */
+    /* Both releases have the notes, but only the second links them. */
     private static RowLink link(Class<?> record) {
         DocumentType<?> type = DocumentType.of(parts -> List.of(parts.tree("form", TreeTypes.of("practice", record)),
-                parts.object("notes", SharedString.TYPE)));
-        return RowLink.of("client-", type, record, Client.class).tenantAttribute("tenant")
+                parts.object("notes", SharedString.TYPE), parts.object("report", SharedString.TYPE)));
+        return RowLink.of("client-", type, record, Client.class).tenantAttribute("tenant").html("report")
                 .allowDeleting("pets", "pets.treatments", "scans", "reminders")
                 .readOnly("petCount", "pets.registered", "pets.rank")
                 .allowReference("favourite", Breed.class, (breed, write) -> true)

@@ -15,6 +15,7 @@ import dev.thalweg.jvm.RestoreRequest;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.StoredEdit;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.rules.Change;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.restores.Practice.Page;
@@ -25,7 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,12 +38,25 @@ import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
  * A user and a job change one client of the {@link Practice} for each seed, in both releases and after a roll-back. The user
- * restores versions and single changes, and each time the tables must have what the preview has shown. {@code -Dseeds=100}
- * plays more of them.
+ * restores versions and single changes, and each time the tables must have what the preview has shown, except in the
+ * columns that it says may be recalculated. {@code -Dseeds=100} plays more of them.
  */
 @Tag("slow")
 class RandomPreviewsTest {
-    private static final int STEPS = 14;
+    private static final int STEPS = 20;
+    private static final List<String> READ_ONLY = List.of("form.phone", "form.petCount", "form.pets.*.registered",
+            "form.pets.*.rank", "form.pets.*.breed", "form.bills.*.breed");
+    /* The variants of each block of the report. */
+    private static final List<List<String>> BLOCKS = List.of(
+            List.of("<p>Healthy and calm</p>", "<p>Healthy and <strong>calm</strong></p>", "<h2>Healthy and calm</h2>"),
+            List.of("<p>See the chart</p>", "<p>See <a href='/a'>the chart</a></p>",
+                    "<p>See <a href='/b'>the chart</a></p>"),
+            List.of("", "<p>Leg <img src='/left.png' alt='Left'></p>", "<p>Leg <img src='/right.png'></p>"),
+            List.of("", "<table><tr><td>May</td><td>7</td></tr></table>",
+                    "<table><tr><td>May</td><td>7</td></tr><tr><td>June</td><td></td></tr></table>"));
+    /* How a change of the report shows each kind of content. */
+    private static final Map<String, String> MARKS = Map.of("picture", "\"image\"", "format", "\"bold\"", "link",
+            "\"href\"", "table", "\"tableCell\"");
 
     /* How often each case has occurred. */
     private final Map<String, Integer> cases = new TreeMap<>();
@@ -62,7 +78,8 @@ class RandomPreviewsTest {
             }
         }
         System.out.println("Restores: " + cases);
-        assertThat(cases).containsKeys("version", "single change", "row returns", "row is removed", "omission");
+        assertThat(cases).containsKeys("version", "single change", "row returns", "row is removed", "omission",
+                "picture", "format", "link", "table", "recalculation");
     }
 
     private final class Scenario {
@@ -89,9 +106,10 @@ class RandomPreviewsTest {
             try (var opened = result(ada.openExisting(link.prepare(seed).orElseThrow(), Practice.PAGE))) {
                 page = opened;
                 for (int step = 0; step < STEPS; step++) {
-                    switch (random.nextInt(7)) {
+                    switch (random.nextInt(9)) {
                         case 0 -> runJob();
                         case 1, 2 -> restore();
+                        case 3, 4 -> save(page, this::editReport);
                         default -> save(page, this::edit);
                     }
                     catchUp();
@@ -108,7 +126,7 @@ class RandomPreviewsTest {
         }
 
         private PreviewedForm shown() {
-            return page.read(parts -> new PreviewedForm(parts.form().root().toJson(), parts.notes().getText()));
+            return page.read(PreviewedForm::new);
         }
 
         private void runJob() {
@@ -149,6 +167,12 @@ class RandomPreviewsTest {
             }
         }
 
+        private void editReport(Page parts) {
+            String html = BLOCKS.stream().map(this::pick).collect(Collectors.joining());
+            story.add("writes " + html);
+            RichTexts.setHtml(parts.report().collaborative(), html);
+        }
+
         private void addOrRemove(TreeNode list, JsonValue name) {
             if (list.size() > 0 && random.nextBoolean()) {
                 list.remove(0, 1);
@@ -177,6 +201,14 @@ class RandomPreviewsTest {
             result(request.confirm(preview));
             assertThat(PreviewedForm.inTables(sql, seed, isSecond)).as("%s", preview)
                     .isEqualTo(expected.lines(isSecond));
+            assertThat(preview.recalculated()).isEqualTo(READ_ONLY.stream()
+                    .filter(column -> !preview.changes().isEmpty() && (isSecond || !column.equals("form.phone")))
+                    .toList());
+            if (sql.queryForObject("select pet_count from client where id = ?", Integer.class, seed) != expected
+                    .petCount()) {
+                assertThat(preview.recalculated()).contains("form.petCount");
+                count("recalculation", true);
+            }
 
             List<Change> inForm = preview.changes().stream().filter(each -> each.part().equals("form")).toList();
             if (single && change.kind() == Change.Kind.SET && change.after() != null && !change.path().isEmpty()
@@ -187,6 +219,9 @@ class RandomPreviewsTest {
             count("row returns", inForm.stream().anyMatch(each -> each.kind() == Change.Kind.INSERT));
             count("row is removed", inForm.stream().anyMatch(each -> each.before() instanceof JsonObject
                     && each.kind() == Change.Kind.REMOVE));
+            MARKS.forEach((content, mark) -> count(content, preview.changes().stream()
+                    .flatMap(each -> Stream.of(each.before(), each.after()))
+                    .anyMatch(value -> value != null && value.toJson().contains(mark))));
             count("omission", !preview.omitted().isEmpty());
         }
 

@@ -31,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -164,16 +165,18 @@ public final class LinkedTables {
      *
      * @param reached the latest point of the document
      */
-    public DeletedRows deletedRows(DocumentKey document, int reached, VersionRow.Widened widened) {
-        return !hasLists() ? deletedRows(document, new RowKeys(document), false, reached, widened)
+    public DeletedRows deletedRows(DocumentKey document, int reached, VersionRow.Widened widened,
+            LongConsumer loaded) {
+        return !hasLists() ? deletedRows(document, new RowKeys(document), false, reached, widened, loaded)
                 : transactions.read(document.tenantId(),
-                        () -> deletedRows(document, keys(document), true, reached, widened));
+                        () -> deletedRows(document, keys(document), true, reached, widened, loaded));
     }
 
     private DeletedRows deletedRows(DocumentKey document, RowKeys keys, boolean areNeeded, int reached,
-            VersionRow.Widened widened) {
+            VersionRow.Widened widened, LongConsumer loaded) {
         return new DeletedRows(keys, areNeeded ? Deletion.load(transactions.sql, document) : Map.of(),
-                point -> new FormHistory(past, LinkModule.tree(link), root).at(document, point, reached, widened));
+                point -> new FormHistory(past, LinkModule.tree(link), root, loaded).at(document, point, reached,
+                        widened));
     }
 
     private RowKeys keys(DocumentKey document) {
@@ -225,7 +228,7 @@ public final class LinkedTables {
         String key = key(document);
         RowKeys keys = keys(document);
         DeletedRows deleted = deletedRows(document, keys, edit.added.stream().anyMatch(row -> keys.isDeleted(row.id)),
-                author.point(), VersionRow.Widened.NONE);
+                author.point(), VersionRow.Widened.NONE, _ -> {});
         Merge merge = store.lock(document.tenantId(), key, contended,
                 rows -> new Merge(edit, author, keys.identify(existing(rows)), keys, deleted, normalized, texts));
         if (merge.isEmpty()) {

@@ -202,7 +202,8 @@ final class EntityMapping {
         } else if (attribute instanceof SingularAttribute<?, ?> single) {
             values = single.getType();
             writable &= owningSide.isEmpty();
-            column.updatable &= !single.isId();
+            column.isKey = single.isId();
+            column.updatable &= !column.isKey;
         } else {
             throw new IllegalArgumentException("'" + path + "' must be a list");
         }

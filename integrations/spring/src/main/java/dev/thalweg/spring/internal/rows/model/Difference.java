@@ -135,6 +135,7 @@ public final class Difference {
         if (!changesLists()) {
             return changed.size() == 1 ? changed.getFirst().field() : "";
         }
-        return Stream.of(added, moved, removed).flatMap(List::stream).findFirst().map(row -> row.field("")).orElse("");
+        // The author of a restore has not chosen a row.
+        return restores ? "" : Stream.of(added, moved, removed).flatMap(List::stream).findFirst().map(row -> row.field("")).orElse("");
     }
 }

@@ -40,6 +40,8 @@ public final class Table {
         public final boolean isSet;
         public boolean insertable;
         public boolean updatable;
+        /** Whether it is known to be the key of its row, which not even a hook changes. */
+        public boolean isKey;
 
         private Column(String name, String field, @Nullable RecordField component, Class<?> type, boolean isSet,
                 boolean writable) {

@@ -1,21 +1,24 @@
 package dev.thalweg.spring.internal.rows.restore;
 
-import dev.thalweg.container.Container;
+import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.replica.MemoryEstimate;
 import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.internal.http.history.PastReplicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.spring.internal.rows.model.Table;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /**
  * Loads earlier versions of the forms of a link. Thread-safe.
  *
- * @param part the name of the part with the record
+ * @param part   the name of the part with the record
+ * @param loaded receives the estimated bytes of each state
  */
-public record FormHistory(PastReplicas past, String part, Table table) {
+public record FormHistory(PastReplicas past, String part, Table table, LongConsumer loaded) {
     /**
      * Returns the form at a point, or null if the history no longer has that. Blocks.
      *
@@ -23,7 +26,7 @@ public record FormHistory(PastReplicas past, String part, Table table) {
      * @throws ConcurrencyFailureException if a later attempt may succeed
      */
     public @Nullable VersionRow at(DocumentKey document, int point, int reached, VersionRow.Widened widened) {
-        Container state;
+        ContainerRuntime state;
         try {
             state = past.at(document, point).container();
         } catch (HistoryException e) {
@@ -36,6 +39,7 @@ public record FormHistory(PastReplicas past, String part, Table table) {
         } catch (ProtocolException unreadable) {
             return null;
         }
+        loaded.accept(MemoryEstimate.ofContent(state));
         return VersionRow.earlier(table, part, state, widened);
     }
 

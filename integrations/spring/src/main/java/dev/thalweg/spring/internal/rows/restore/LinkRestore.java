@@ -11,6 +11,7 @@ import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.restore.internal.Omissions;
+import dev.thalweg.restore.internal.RestoreMemory;
 import dev.thalweg.restore.internal.RestoreRefused;
 import dev.thalweg.restore.internal.Selection;
 import dev.thalweg.server.storage.DocumentKey;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the edits of one restore in the form of a link, and tells which texts stay. One thread at a time uses it. */
@@ -46,12 +48,32 @@ public final class LinkRestore implements LinkedParts {
     private final OpenForm form;
     private @Nullable RefreshesSince refreshes;
     private @Nullable Plan plan;
+    /* Counts the states that are loaded for the rows which return. */
+    private RestoreMemory.Item pastStates = RestoreMemory.unlimited().item();
 
     public LinkRestore(LinkedTree tree, LinkedTables tables, OpenForm form) {
         this.tree = tree;
         this.tables = tables;
         this.form = form;
         table = tables.root;
+    }
+
+    @Override
+    public void countIn(RestoreMemory memory) {
+        pastStates = memory.item();
+    }
+
+    @Override
+    public List<String> recalculated() {
+        return readOnly(table, tree.part + ".").toList();
+    }
+
+    private static Stream<String> readOnly(Table rows, String prefix) {
+        return Stream.concat(
+                rows.columns.stream().filter(column -> !column.updatable && !column.isKey)
+                        .map(column -> column.text != null ? column.text.name() : prefix + column.field),
+                rows.children.stream().flatMap(list -> list.readOnly ? Stream.of(prefix + list.field)
+                        : readOnly(list, prefix + list.field + ".*.")));
     }
 
     @Override
@@ -134,9 +156,11 @@ public final class LinkRestore implements LinkedParts {
         RestoreScope scope = RestoreScope.of(only, earlier);
         Row before = table.read(tree.in(container).root().value());
         RestoredRows rows;
+        plan = null;
+        pastStates.set(0);
         try {
             rows = new RestoredRows(earlier, present, before, scope, tables.store,
-                    tables.deletedRows(form.document(), container.sequenceNumber(), widened));
+                    tables.deletedRows(form.document(), container.sequenceNumber(), widened, pastStates::add));
         } catch (RuntimeException e) {
             throw Failures.isTransient(e)
                     ? new RestoreRefused(Failure.permanent(503, Reasons.busy(LinkedTables.UNAVAILABLE)))
