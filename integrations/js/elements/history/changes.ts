@@ -22,10 +22,14 @@ export function repeatedIn(changes: readonly StoredChange[]): (change: StoredCha
     return ({ kind, part, path }) => kind === "set" && parents.has(placeOf(part, path));
 }
 
-/** Returns what is shown for each position of changed text. A marker takes one, also if it is a mention. The labels of references and notes are not stored. */
+/**
+ * Returns what is shown for each position of changed text. A marker takes one, also if it is a mention. The labels of references and notes
+ * are not stored. A picture is its address between two markers, which `Names.quote` replaces.
+ */
 export function charactersOf({ before, after }: StoredChange): string[] {
     const { text, properties = {} } = (after ?? before) as { text?: string; properties?: Record<string, unknown> };
     const name = properties["$.label"] ?? properties["$.id"];
     return text?.split("") ?? [properties.$embed === "mention" && typeof name === "string" ? `@${name}`
+        : (properties.$embed ?? properties.$block) === "image" ? `\ufffc${String(properties["$.src"])}\ufffc`
         : properties.$embed === "thalwegReference" ? "§" : properties.$embed === "thalwegNote" ? "*" : " "];
 }

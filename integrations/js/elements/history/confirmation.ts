@@ -3,11 +3,13 @@
 import type { RestorePreview, StoredChange, StoredEdit, ThalwegError } from "../../thalweg.js";
 import { nameOf } from "../authors.js";
 import { button, h, setAttributes, setChildren, setText } from "../dom.js";
-import { charactersOf, isText } from "./changes.js";
+import { bodyOf } from "../values.js";
+import { isText } from "./changes.js";
 import { Differences } from "./differences.js";
-import { itemOf, marked } from "./items.js";
+import { itemOf } from "./items.js";
 import type { Names } from "./names.js";
 import { overwrittenBy } from "./overwritten.js";
+import { passagesOf } from "./passages.js";
 import { forecastOf } from "./results.js";
 import type { Host } from "./row.js";
 
@@ -20,26 +22,15 @@ export interface Target {
     readonly only?: StoredChange;
 }
 
-/* A restore goes from the start to the end. It inserts the earlier words before it removes the present ones beside them, but readers expect the other order. */
-function inReadingOrder(changes: readonly StoredChange[]): StoredChange[] {
-    const ordered: StoredChange[] = [];
-    for (const change of changes) {
-        const last = ordered.at(-1);
-        const isReplaced = change.kind === "remove" && last?.kind === "insert" && change.position! <= last.position! + charactersOf(last).length;
-        ordered.splice(isReplaced ? -1 : ordered.length, 0, change);
-    }
-    return ordered;
-}
-
+/** Returns one item for each field, row and text that will change. */
 function itemsOf({ changes }: RestorePreview, names: Names, describe: Host["element"]["describe"]): (Element | false)[] {
     const differences = new Differences();
-    differences.add({ changes } as StoredEdit);
+    // A comparison leaves out comments and the empty rows of a matrix.
+    const others = changes.filter((each) => each.position !== undefined && !isText(each) || bodyOf(each.after ?? each.before) !== undefined);
+    differences.add({ changes: changes.concat(others.map(({ part }) => ({ part, path: [], kind: "other" }))) } as unknown as StoredEdit);
     names.addRows(changes);
-    return differences.list().filter(({ change }) => describe?.(change.stored) !== "").map((difference) => itemOf(difference, names, ({ change }) => {
-        const passages = inReadingOrder(changes.filter((each) => each.structure === change.structure && isText(each) && each.kind !== "format"))
-            .map((each) => marked(each.kind === "remove" ? "del" : "ins", charactersOf(each).join("").trim(), names)).filter(Boolean);
-        return passages.length > 0 ? passages.flatMap((passage) => [passage, " "]) : [names.texts.valueChanged];
-    }));
+    return differences.list().filter(({ change }) => describe?.(change.stored) !== "").map((difference) => itemOf(difference, names,
+        ({ change }) => passagesOf(changes.filter((each) => each.structure === change.structure && isText(each)), names)));
 }
 
 async function authorsOf({ changes }: RestorePreview, { point }: Target, { timeline, element: { container, texts } }: Host): Promise<string> {
@@ -96,7 +87,7 @@ export function confirmation(question: string, target: Target, host: Host, close
         if (!confirm.hasAttribute("aria-disabled")) {
             setAttributes(confirm, { "aria-disabled": "true" });
             setText(failure, "");
-            await action().catch((error: unknown) => setText(failure, host.explain(error)));
+            await action().catch((error: ThalwegError) => setText(failure, `${error.field ? `${host.names().named(error.field, shown?.changes)}: ` : ""}${host.explain(error)}`));
             setAttributes(confirm, { "aria-disabled": false });
         }
     }

@@ -23,22 +23,28 @@ function collectRows(value: unknown, isRow: boolean, found: Map<unknown, object>
     }
 }
 
+/* The rows that the history has shown to be removed, by each string that may be their identifier. */
+const removedRows = new WeakMap<Container, Map<unknown, object>>();
+
 /** It caches what it reads from the document and the page, so use it for one update only. */
 export class Names {
     readonly #rows = new Map<string, Map<unknown, object>>();
     readonly #labelled = new Map<string, Labelled>();
     readonly #added = new Set<unknown>();
+    readonly #removed: Map<unknown, object>;
 
     /**
      * @param page has the forms of the document
      * @param version differs from that of earlier instances if the page may have further labels
      */
     constructor(private readonly container: Container, readonly texts: Messages, private readonly language: string, private readonly page: ParentNode,
-        readonly version: number) {}
+        readonly version: number) {
+        this.#removed = removedRows.get(container) ?? removedRows.set(container, new Map()).get(container)!;
+    }
 
     /** Returns some words in quotation marks, or the empty string if there are none. */
     quote(text = "", limit = MAX_QUOTE_LENGTH): string {
-        const words = text.replaceAll(/\s+/g, " ").trim();
+        const words = text.replaceAll(/\ufffc[^\ufffc]*\ufffc/g, ` [${this.texts.valueImage}] `).replaceAll(/\s+/g, " ").trim();
         return words && this.texts.valueQuoted(words.length > limit ? `${words.slice(0, limit).replace(/\p{Surrogate}/u, "")}…` : words);
     }
 
@@ -53,6 +59,22 @@ export class Names {
             collectRows(after, true, this.#rowsOf(part));
             this.#added.add(identifiers?.at(-1) ?? null);
         }
+    }
+
+    /** Lets all instances name the rows that some changes have removed. */
+    addRemovedRows(changes: readonly StoredChange[]): void {
+        changes.forEach((change) => change.kind === "remove" && collectRows(change.before, isElement(change), this.#removed));
+    }
+
+    /**
+     * Names a field such as `form.lines.2.price` in all rows of its list.
+     *
+     * @param changes tell its part if it does not begin with one, as in the rejection of a link
+     */
+    named(field: string, changes: readonly StoredChange[] = []): string {
+        const [part, ...path] = field.replaceAll("*", "0").split(".") as [string];
+        const owner = changes.find((change) => change.path[0] === part)?.part;
+        return !owner && Object.hasOwn(this.container.initialObjects, part) ? this.column(part, path) : this.column(owner ?? changes[0]?.part ?? "", [part, ...path]);
     }
 
     /** Names the place with a path, which is that of the change or of its list. */
@@ -71,7 +93,9 @@ export class Names {
             return this.texts.valueField(this.texts.valueCell(Number(path[index - 1]) + 1, number), label);
         }
         const key = path[index + 1] ?? "";
-        const node = identifiers.map((id) => this.#rowsOf(part).get(id)).findLast((row) => row && (path === whole || key in row));
+        // The last identifier of a list's change can be that of its element. Any other change is in that row, also if it is gone.
+        const node = identifiers.slice(path === whole ? -1 : 0).map((id) => this.#rowsOf(part).get(id) ?? this.#removed.get(id))
+            .findLast((row) => row && (path === whole || key in row));
         const title = titleOf(node);
         if (title !== undefined && title === memberOf(node, key)) {
             // The values of the change name the row.

@@ -33,7 +33,7 @@ interface Omitted {
 }
 
 /* See "Restore of a linked document" in docs/specifications/history.md. */
-function omittedIn({ omissions = [] }: RestoreResult | RestorePreview, names: Names): Omitted {
+function omittedIn({ omissions = [] }: RestoreResult | RestorePreview, names: Names, recalculated: readonly string[] = []): Omitted {
     const [kept, lost, inexact] = [new Set<string>(), new Set<string>(), new Set<string>()];
     let comments = false;
     omissions.forEach(({ key, arguments: [part = "", field, row] }) => {
@@ -51,16 +51,19 @@ function omittedIn({ omissions = [] }: RestoreResult | RestorePreview, names: Na
             inexact.add(name);
         }
     });
+    recalculated.forEach((name) => kept.delete(name));
     return { kept: [...kept].join(", "), lost: [...lost].join(", "), inexact: [...inexact].join(", "), comments };
 }
 
 /** Returns what a user reads below the changes of a preview. */
 export function forecastOf(preview: RestorePreview, names: Names): string {
     const { texts } = names;
-    const { kept, lost, inexact } = omittedIn(preview, names);
+    const recalculated = preview.recalculated?.map((field) => names.named(field)) ?? [];
+    const { kept, lost, inexact } = omittedIn(preview, names, recalculated);
     return [
         preview.changes.length === 0 && texts.historyNoEffect,
         kept && texts.historyStays(kept),
+        recalculated.length > 0 && texts.historyRecalculated(recalculated.join(", ")),
         lost && texts.historyLost(lost),
         inexact && texts.historyInexact(inexact),
     ].filter(Boolean).join(" ");

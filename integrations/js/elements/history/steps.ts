@@ -55,6 +55,7 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
     const open = new Map<string, Passage>();
     const decisions = new Decisions(names);
     let struck: StoredChange | undefined;
+    edits.forEach(({ changes }) => names.addRemovedRows(changes));
     for (const edit of edits) {
         const { user, sequenceNumber: point, changes } = edit;
         const unlisted = decisions.sentencesOf(edit);
@@ -147,7 +148,7 @@ function sentenceOf({ first, suggested, inserted, deleted }: Passage, names: Nam
         return texts.changeSuggested(field, after);
     }
     if (after) {
-        return before ? texts.changeRetyped(field, before, after) : texts.changeTyped(field, after);
+        return before ? texts.changeRetyped(field, before, after) : (inserted.some((each) => each[0] === "\ufffc") ? texts.changeAdded : texts.changeTyped)(field, after);
     }
     return before ? texts.changeRemoved(field, before) : texts.changeEdited(field);
 }

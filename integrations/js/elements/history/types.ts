@@ -7,7 +7,7 @@ import type { CommonProperties } from "../types.js";
  * The element takes the names of fields and choices from the labels of all forms that have been bound, or else from their keys. A list has
  * the label of its element, its table or its own fieldset. For the rebuild of a linked form, it hides equal numbers and the fields that
  * the new record lacks. It names a row by its
- * present title, or by its number if it was deleted or has no identifier. It shortens quotations to 120 characters, and shows a
+ * present title, by its last one if a loaded change has removed it, and otherwise by its number. It shortens quotations to 120 characters, and shows a
  * placeholder for an attached image. Its buttons are not printed.
  *
  * A comparison offers the named versions, the loaded entries and the present. It shows each changed field with both values, added and

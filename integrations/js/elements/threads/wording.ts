@@ -62,7 +62,7 @@ function nodeInWords({ type, text, attributes, marks, containers }: SuggestedNod
     return names.length > 0 ? `[${names.join(", ")}] ` : "";
 }
 
-function nodesInWords(nodes: readonly SuggestedNode[], texts: Messages): string {
+export function nodesInWords(nodes: readonly SuggestedNode[], texts: Messages): string {
     const words = nodes.map((node) => nodeInWords(node, texts)).join("");
     return nodes.length === 0 || /[^\s¶]/.test(words) ? words : `[${nameOf(/^\s+$/.test(words) ? "space" : "paragraph", texts)}]`;
 }
@@ -115,21 +115,22 @@ function withoutSharedMarks(nodes: readonly SuggestedNode[], replaced: readonly 
 
 /** @param labels those of the deleted and of the inserted nodes */
 export function changeOf(suggestion: Suggestion, texts: Messages, labels: readonly (readonly (string | undefined)[])[]): HTMLElement {
-    const { formats } = suggestion;
     const [deletedNodes = [], insertedNodes = []] = [suggestion.deletedNodes, suggestion.insertedNodes]
         .map((nodes, side) => nodes.map((node, i) => ({ ...node, text: labels[side]![i] ?? node.text })));
     // A deletion says nothing about the marks that all its words have.
     const removed = nodesInWords(withoutSharedMarks(deletedNodes, insertedNodes.length > 0 ? insertedNodes : deletedNodes), texts);
     const added = nodesInWords(withoutSharedMarks(insertedNodes, deletedNodes), texts);
-    // One sentence has all changes of the same words, such as "heading, level 2".
+    return h("div", "body", {}, replacementOf(removed, added, texts), ...formatsInWords(suggestion.formats, texts));
+}
+
+/** Returns one sentence for all changes of the same words, such as "heading, level 2". */
+export function formatsInWords(formats: readonly SuggestedFormat[], texts: Messages): HTMLElement[] {
     const byText = new Map<string, SuggestedFormat[]>();
     formats.forEach((format) => byText.set(format.text, [...byText.get(format.text) ?? [], format]));
-    return h("div", "body", {},
-        replacementOf(removed, added, texts),
-        ...Array.from(byText, ([text, changes]) => {
-            const ordered = changes.toSorted((one, other) => Number(other.key === "$block") - Number(one.key === "$block"));
-            const side = (name: "before" | "after") => [...new Set(ordered.map((each) => formatInWords(each.key, each[name], texts)))].filter(Boolean).join(", ");
-            const [before, after] = [side("before"), side("after")];
-            return sentence(!before || before === after ? texts.suggestedFormat : after ? texts.suggestedFormatChange : texts.suggestedFormatRemoval, before, after, text);
-        }));
+    return Array.from(byText, ([text, changes]) => {
+        const ordered = changes.toSorted((one, other) => Number(other.key === "$block") - Number(one.key === "$block"));
+        const side = (name: "before" | "after") => [...new Set(ordered.map((each) => formatInWords(each.key, each[name], texts)))].filter(Boolean).join(", ");
+        const [before, after] = [side("before"), side("after")];
+        return sentence(!before || before === after ? texts.suggestedFormat : after ? texts.suggestedFormatChange : texts.suggestedFormatRemoval, before, after, text);
+    });
 }

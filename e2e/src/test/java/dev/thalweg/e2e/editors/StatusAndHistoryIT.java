@@ -431,6 +431,25 @@ class StatusAndHistoryIT extends OrderForms {
     }
 
     @Test
+    void aPreviewNamesPicturesFormatsAndLinks() {
+        visit(WRITER, "");
+        asBob("bob.editor.view.dispatch(bob.editor.state.tr.insertText('Deliver in May', 1))",
+                "bob.order.priority = 'HIGH'",
+                "bob.editor.chain().setTextSelection({ from: 1, to: 8 }).setBold().run()",
+                "bob.editor.chain().setTextSelection({ from: 12, to: 15 }).setLink({ href: '/may' }).run()",
+                "bob.text.collaborative().apply([{ retain: 3 }, { insert: '\\ufffc',"
+                        + " attributes: { $embed: 'image', '$.src': 'data:image/png,', '$.alt': 'Quay' } }])");
+        assertThat(steps.first()).containsText("added “[Image]” to Text");
+        page.locator(".thalweg-period").first().locator("button").first().click();
+        steps.filter(new Locator.FilterOptions().setHasText("Priority"))
+                .getByLabel("Restore the version after this change").click();
+        Locator text = page.locator(".thalweg-card .thalweg-difference");
+        for (String named : List.of("Removed: [image Quay", "Remove bold from", "Remove link /may from May")) {
+            assertThat(text).containsText(named);
+        }
+    }
+
+    @Test
     void needsThreeRequestsForAPageAndNoneWhileItIsHidden() {
         visit(WRITER, "");
         run("""

@@ -99,7 +99,7 @@ class LinkedHistoryIT {
 
         String fields = "Raum, Saldo, Pager, Ort (Dienste).";
         String kept = " Unverändert geblieben: " + fields;
-        restore(page, "Bleibt unverändert: " + fields);
+        restore(page, "Bleibt unverändert: Raum, Pager, Ort (Dienste). Wird vielleicht neu berechnet: Saldo.");
         assertThat(page.locator(".thalweg-result")).hasText("Die Version wurde teilweise wiederhergestellt." + kept);
         assertThat(application.row("1")).isEqualTo("Bergmann|17|A1|30|250|Neu|Montag|Nord");
         assertThat(steps.first()).hasText("ada hat eine frühere Version wiederhergestellt");
