@@ -203,6 +203,16 @@ export class Tree {
     static key(node: TreeNode): string | number;
     /** Returns whether `other` is `node` or one of its descendants. */
     static contains(node: TreeNode, other: TreeNode): boolean;
+    /**
+     * Returns the object with a value in its identifier field, among `node` and its descendants. `node` must have been inserted.
+     * The first call reads all of them, and so does each that finds no node or a newer one.
+     *
+     * @param schema the classes that the result may have
+     */
+    static find<const T extends AllowedTypes>(node: TreeNode, identifier: string, schema: T): NodeFromSchema<T> | undefined;
+    static find(node: TreeNode, identifier: string): TreeNode | undefined;
+    /** Removes a node from its array, its map or its optional field, wherever it is now. Throws if it is not in the document. */
+    static remove(node: TreeNode): void;
     static status(node: TreeNode): "new" | "inDocument" | "removed" | "deleted";
     /**
      * Copies a node within its document, as one edit and one step of undo, and returns the copy. That and its descendants get new

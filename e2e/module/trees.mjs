@@ -68,6 +68,11 @@ assert.deepEqual([Tree.parent(his.todo[1]) === his.todo, Tree.parent(his), Tree.
 assert.deepEqual([Tree.is(his.todo[0], [Rule, Card]), Tree.is(his.todo[0], Rule), Tree.is("x", sf.string),
     Tree.schema(his) === Plan, Tree.contains(his, his.todo[0]), Tree.contains(his.done, his.todo[0])],
 [true, false, true, true, true, false]);
+const sow = his.todo[1];
+assert.deepEqual([Tree.find(his, sow.id) === sow, Tree.find(his.todo, sow.id, [Rule, Card]) === sow, Tree.find(sow, sow.id, Card) === sow],
+    [true, true, true]);
+assert.deepEqual([Tree.find(his, sow.id, Rule), Tree.find(his.done, sow.id), Tree.find(his, "")], [undefined, undefined, undefined]);
+assert.throws(() => Tree.find(his, 7), { code: "argument", message: /identifier/ });
 assert.equal(bob.initialObjects.tree.toJson().todo[1].name, "sow");
 console.log("read");
 
@@ -85,6 +90,15 @@ stop();
 rule.width = 4;
 assert.deepEqual([Tree.status(rule), fresh.id, widths], [TreeStatus.InDocument, freshId, [3, 4]]);
 assert.throws(() => hers.todo.push(fresh), /inserted before/);
+const brief = new Card({ title: "rake", parts: [] });
+assert.throws(() => Tree.remove(brief), { code: "state", message: /inserted into a tree/ });
+hers.done.push(brief);
+Tree.remove(brief.parts);
+assert.deepEqual([brief.parts, Tree.find(hers, brief.id) === brief], [undefined, true]);
+Tree.remove(brief);
+assert.deepEqual([titles(hers.done), Tree.find(hers, brief.id)], ["weed", undefined]);
+assert.throws(() => Tree.remove(brief), { code: "state", message: /not in the document/ });
+assert.throws(() => Tree.remove(hers.done), { code: "argument", message: /required/ });
 await settled();
 console.log("new nodes");
 

@@ -5,6 +5,7 @@ import dev.thalweg.dds.tree.internal.SchemaRules;
 import dev.thalweg.dds.tree.internal.TreeKernel;
 import dev.thalweg.schema.internal.NodeCopy;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -107,6 +108,28 @@ public final class TypedNode<T> {
     }
 
     /**
+     * Returns the node of a class that has an identifier, among this node and its descendants. See {@link TreeNode#find}
+     * for the cost.
+     */
+    public <V> Optional<TypedNode<V>> find(String identifier, Class<V> values) {
+        TreeNode found = node.find(identifier, each -> {
+            TypedNode<?> typed = descendant(each);
+            return typed != null && typed.is(values);
+        });
+        return Optional.ofNullable(found == null ? null : descendant(found)).map(typed -> typed.as(values));
+    }
+
+    /**
+     * Removes this node from its array, its map or its optional field, wherever it is now.
+     *
+     * @throws IllegalArgumentException if its field is required
+     * @throws IllegalStateException    if it has been removed already
+     */
+    public void remove() {
+        node.remove();
+    }
+
+    /**
      * Puts a new node under a key of an object or a map. Of concurrent edits of a key, the last one wins.
      *
      * @param value null to clear an optional field or remove an entry
@@ -201,6 +224,17 @@ public final class TypedNode<T> {
         TreeType<?> childType = childType(key);
         TreeNode child = node.get(variant().key(key));
         return child == null ? null : new TypedNode<>(child, childType);
+    }
+
+    /* Returns null if the program does not know a type or a field on the way to it. */
+    private @Nullable TypedNode<?> descendant(TreeNode below) {
+        if (below == node) {
+            return this;
+        }
+        TypedNode<?> parent = descendant(Objects.requireNonNull(below.parent()));
+        TreeType<?> variant = parent == null ? null : parent.type.variant(parent.node);
+        TreeType<?> child = variant == null ? null : variant.child(below.key());
+        return child == null ? null : new TypedNode<>(below, child);
     }
 
     private String typeName() {

@@ -86,6 +86,44 @@ class TreeTypesTest {
         assertThat(root.get("next", Everything.class)).isNull();
     }
 
+    private record Lane(@Identifier String id, List<Note> notes, Optional<Note> pinned, Map<String, Note> named) {}
+
+    @Test
+    void aNodeIsFoundByItsIdentifierAndClassAndRemovedWhereverItIs() {
+        TypedNode<List<Lane>> root = tree(TreeTypes.array("board", "Lanes", Lane.class), List.of(
+                new Lane("1", List.of(note("1"), note("2")), Optional.of(note("3")), Map.of("key", note("4"))),
+                new Lane("2", List.of(), Optional.empty(), Map.of()))).root();
+        TypedNode<Lane> first = root.find("1", Lane.class).orElseThrow();
+        TypedNode<Lane> second = root.find("2", Lane.class).orElseThrow();
+        TypedNode<Note> note = root.find("2", Note.class).orElseThrow();
+        assertThat(note.value()).isEqualTo(note("2"));
+        assertThat(root.find("3", Lane.class)).isEmpty();
+        assertThat(root.find("", Note.class)).isEmpty();
+        assertThat(first.find("1", Lane.class)).contains(first);
+
+        second.array("notes", Note.class).move(0, note);
+        assertThat(second.find("2", Item.class).map(TypedNode::node)).contains(note.node());
+        assertThat(first.find("2", Note.class)).isEmpty();
+        for (String id : List.of("1", "2", "3", "4")) {
+            root.find(id, Note.class).orElseThrow().remove();
+            assertThat(root.find(id, Note.class)).isEmpty();
+        }
+        assertThat(first.value()).isEqualTo(new Lane("1", List.of(), Optional.empty(), Map.of()));
+        assertThatThrownBy(note::remove).isInstanceOf(IllegalStateException.class).hasMessageContaining("not in the");
+        assertThatThrownBy(root::remove).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("required");
+        assertThatThrownBy(first.array("notes", Note.class).node()::remove).hasMessageContaining("required");
+
+        TypedNode<Note> again = first.array("notes", Note.class).add(note("2"));
+        assertThat(root.find("2", Note.class)).contains(again);
+        first.remove();
+        assertThat(root.find("2", Note.class)).isEmpty();
+        assertThat(first.find("2", Note.class)).contains(again);
+    }
+
+    private static Note note(String id) {
+        return new Note(id, "Note " + id, List.of());
+    }
+
     @Test
     void nodesKeepTheirIdentityWhenTheyAreMovedAndUpdated() {
         TypedTree<List<Item>> tree = tree(ITEMS, List.of(new Group("Later", List.of())));

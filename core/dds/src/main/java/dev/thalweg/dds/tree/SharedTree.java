@@ -17,6 +17,7 @@ import dev.thalweg.dds.internal.TreeChannelType;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.tree.internal.Commit;
 import dev.thalweg.dds.tree.internal.Editor;
+import dev.thalweg.dds.tree.internal.IdentifierIndex;
 import dev.thalweg.dds.tree.internal.Node;
 import dev.thalweg.dds.tree.internal.TreeKernel;
 import dev.thalweg.json.JsonObject;
@@ -43,6 +44,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
     final TreeKernel kernel;
     private final TreeEvents events;
     private final JoinedEdits joined = new JoinedEdits(this);
+    private @Nullable IdentifierIndex index;
 
     private SharedTree(String id, TreeKernel kernel) {
         super(id, kernel);
@@ -196,6 +198,13 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
             throw new IllegalArgumentException("the node of type " + node.type() + " belongs to another tree");
         }
         return node.current();
+    }
+
+    IdentifierIndex index() {
+        if (index == null) {
+            index = new IdentifierIndex(kernel);
+        }
+        return index;
     }
 
     Subscription counted(Subscription subscription) {

@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,19 @@ public final class TreeNode {
         return current().contains(other.node);
     }
 
+    /**
+     * Returns the object that has a value in its identifier field, among this node and its descendants, or null. The first
+     * call reads all of them, and so does each that finds no node or a newer one. If several have it, one of them is returned.
+     */
+    public @Nullable TreeNode find(String identifier) {
+        return find(identifier, any -> true);
+    }
+
+    /** Does the same among the nodes that pass a filter, such as those of one type. */
+    public @Nullable TreeNode find(String identifier, Predicate<? super TreeNode> filter) {
+        return tree.wrapOrNull(tree.index().find(current(), identifier, each -> filter.test(tree.wrap(each))));
+    }
+
     /** Returns the value of a leaf. {@link dev.thalweg.dds.Handle#read} converts that of a handle. */
     public JsonValue value() {
         JsonValue value = node.value();
@@ -146,6 +160,27 @@ public final class TreeNode {
     /** Removes the child under a key of a map, or in an optional field of an object. */
     public void remove(String key) {
         tree.edit(editor -> editor.set(node, key, null));
+    }
+
+    /**
+     * Removes this node from its array, its map or its optional field, wherever it is now.
+     *
+     * @throws IllegalArgumentException if its field is required
+     */
+    public void remove() {
+        if (status() != Status.IN_DOCUMENT) {
+            throw new IllegalStateException("the node of type " + type() + " is not in the document");
+        }
+        TreeNode parent = parent();
+        String key = key();
+        if (parent == null) {
+            tree.setRoot(null);
+        } else if (key != null) {
+            parent.remove(key);
+        } else {
+            int index = index();
+            parent.remove(index, index + 1);
+        }
     }
 
     /** Appends a new node to an array and returns it. */

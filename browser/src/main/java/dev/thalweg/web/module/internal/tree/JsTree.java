@@ -75,6 +75,23 @@ public final class JsTree {
     }
 
     @JSExport
+    public static JSObject find(JSObject node, JSObject identifier, JSObject schema) {
+        TreeNode top = inserted(node);
+        ViewSchema view = item(node).schema();
+        List<TreeType> types = Js.missing(schema) ? null : TreeType.readAll(schema, "schema");
+        return TreeItem.out(top.find(Js.text(identifier, "identifier"), each -> {
+            TreeType type = view.types().get(each.type());
+            return type != null && (types == null || types.contains(type));
+        }), view);
+    }
+
+    @JSExport
+    public static void remove(JSObject node) {
+        TreeNode inserted = inserted(node);
+        item(node).schema().write(inserted::remove);
+    }
+
+    @JSExport
     public static String status(JSObject node) {
         TreeNode inserted = item(node).node();
         return inserted == null ? JsTreeStatus.getNew() : switch (inserted.status()) {
@@ -164,7 +181,7 @@ public final class JsTree {
     private static TreeNode inserted(JSObject node) {
         TreeNode inserted = item(node).node();
         if (inserted == null) {
-            throw new IllegalStateException("a transaction needs nodes that have been inserted into a tree");
+            throw new IllegalStateException("this call needs nodes that have been inserted into a tree");
         }
         return inserted;
     }
