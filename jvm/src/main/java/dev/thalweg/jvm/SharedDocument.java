@@ -27,6 +27,22 @@ public interface SharedDocument<T> extends Shared<T> {
     String id();
 
     /**
+     * Edits the value as {@link #edit} does, and reports whether this edit is saved. A job uses it to go on after a conflict.
+     *
+     * <p>The outcome is the only report of a returned edit. That does not reach {@link #onRejectedEdit}, does not become returned
+     * work, and fails neither {@link #synced} nor {@link #close}, unless the future was cancelled or has timed out. A removal is
+     * checked against the edits of others even if it repeats one that was returned. A local-first document returns no edits.
+     *
+     * @param edits if it throws, so does this method, and the document has none of its edits
+     * @return waits while there is no connection, and while the service defers the edit. It fails with a
+     *         {@link ServiceException} if the edit cannot be sent: with the code 403 if the document has become read-only,
+     *         with 410 if it is {@linkplain #onUnsentEdit unsent} or discarded, and if the document is closed first. Such an edit
+     *         may have arrived, and one that is still {@linkplain #isDirty pending} may be sent later
+     * @throws IllegalStateException inside another edit, and for a {@link Draft}, whose merge has the outcome
+     */
+    CompletableFuture<EditOutcome> submit(Consumer<? super T> edits);
+
+    /**
      * Returns a future that completes when the service has stored all edits made so far. It waits while there is no connection.
      * It fails if one of them {@linkplain #onUnsentEdit cannot be sent}, with code 403 if the user may not write or the
      * service has {@linkplain #onRejectedEdit rejected} one, and with the service's code while that refuses an

@@ -1,6 +1,7 @@
 package dev.thalweg.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.jvm.tree.TreeTypes;
@@ -44,6 +45,22 @@ class RefusedEditsTest {
             hers.connect();
             service.settled().join();
             assertThat(unsent).singleElement().extracting(UnsentEdit::reason).asString().contains("due");
+        }
+    }
+
+    @Test
+    void aSubmittedEditThatContradictsAnUpgradeFailsItsFutureButNotTheClosing() {
+        try (InMemoryService service = ThalwegClient.inMemory()) {
+            service.client("Cy").open("card", type(First.Card.class), tree -> tree.initialize(new First.Card("dig")))
+                    .join();
+            var hers = service.client("Ada").openExisting("card", type(Tagged.Card.class)).join();
+            var his = service.client("Bob").openExisting("card", type(Dated.Card.class)).join();
+            hers.disconnect();
+            var outcome = hers.submit(TypedTree::upgradeSchema);
+            assertThat(his.submit(TypedTree::upgradeSchema).join().saved()).isTrue();
+            hers.connect();
+            assertThatThrownBy(outcome::join).hasMessageContaining("cannot be sent").hasMessageContaining("due");
+            hers.close();
         }
     }
 }

@@ -81,7 +81,9 @@ class ChangedHistoryClientTest {
         SharedDocument<SharedMap> other = client.open("roster").get(SECONDS, TimeUnit.SECONDS);
         store(other, "wednesday");
 
+        var submitted = roster.submit(map -> map.set("monday", JsonValue.of(false)));
         roster.connect();
+        assertThat(submitted.get(SECONDS, TimeUnit.SECONDS).saved()).isTrue();
         store(roster, "thursday");
         assertThat(lostKeys.get(SECONDS, TimeUnit.SECONDS)).contains("monday", "tuesday").doesNotContain("wednesday");
         assertThat(unsent).extracting(UnsentEdit::path).containsExactly("/");
@@ -95,7 +97,8 @@ class ChangedHistoryClientTest {
     @ValueSource(booleans = {false, true})
     void closesAndReportsItsEditsIfTheDocumentWasDeleted(boolean createdAgain) throws Exception {
         roster.disconnect();
-        roster.edit(map -> map.set("tuesday", JsonValue.of(true)));
+        roster.edit(map -> map.set("monday", JsonValue.of(false)));
+        CompletableFuture<?> submitted = roster.submit(map -> map.set("tuesday", JsonValue.of(true)));
         CompletableFuture<?> synced = roster.synced();
         DocumentKey key = new DocumentKey("tinylicious", "roster");
         server.disconnect(key, "deleted").get(SECONDS, TimeUnit.SECONDS);
@@ -108,6 +111,8 @@ class ChangedHistoryClientTest {
         assertThatThrownBy(() -> roster.closed().get(SECONDS, TimeUnit.SECONDS)).cause().isInstanceOfSatisfying(
                 ServiceException.class, e -> assertThat(e.failure().code()).isEqualTo(createdAgain ? 410 : 404));
         assertThatThrownBy(() -> synced.get(SECONDS, TimeUnit.SECONDS)).hasCauseInstanceOf(ServiceException.class);
+        assertThatThrownBy(() -> submitted.get(SECONDS, TimeUnit.SECONDS)).cause().isInstanceOfSatisfying(
+                ServiceException.class, e -> assertThat(e.failure().code()).isEqualTo(createdAgain ? 410 : 404));
         assertThat(lostKeys.get(SECONDS, TimeUnit.SECONDS)).containsExactly("monday", "tuesday");
         assertThat(unsent).last().satisfies(edit -> assertThat(edit.operation().toJson()).contains("tuesday"));
         assertThat(keys(client.open("roster").get(SECONDS, TimeUnit.SECONDS)))

@@ -75,11 +75,13 @@ class ManagementTest {
             assertThat(code(ada.lock("plan"))).isEqualTo(403);
 
             plan.disconnect();
-            plan.edit(map -> map.set("offline", JsonValue.of(true)));
+            plan.edit(map -> map.set("offline", JsonValue.of(false)));
+            var submitted = plan.submit(map -> map.set("offline", JsonValue.of(true)));
             int at = get(backend.lock("plan", edited));
             assertThat(get(backend.lock("plan"))).isEqualTo(at).isGreaterThanOrEqualTo(edited);
             plan.connect();
             until(plan::isReadOnly);
+            assertThat(code(submitted)).isEqualTo(403);
             assertThat(send(service, "POST", "repos/acme/git/blobs", token("plan", Scopes.ALL), BLOB)).isEqualTo(403);
             assertThat(get(backend.<Integer>read("plan", SharedMap::size))).isEqualTo(2);
 

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,10 @@ public final class LateEdits {
     private final Set<List<Object>> released = new HashSet<>();
     /* Whether an item of returned work is being repeated, whose removals count as released. */
     private boolean releasing;
+    /* Whether the present edits are no repetitions, whatever they remove. */
+    private boolean checking;
+    /* Whether a job has edited here. Other threads and instances of its backend have the same user. */
+    private boolean job;
     private boolean marked;
     /* Whether an edit has repeated one of them. */
     private boolean repeated;
@@ -60,7 +65,7 @@ public final class LateEdits {
         JsonValue user = container.user().get("id");
         Quorum.Member sender = container.quorum.member(context.clientId());
         // The page before a reload can have left a batch on its way.
-        boolean earlierPage = sender != null && context.referenceSequenceNumber() < joinedAt
+        boolean earlierPage = !job && sender != null && context.referenceSequenceNumber() < joinedAt
                 && sender.sequenceNumber() < joinedAt && JsonValue.of(sender.client().userId()).equals(user);
         JsonValue derived = marks.get(Marks.DERIVED);
         return !earlierPage && !container.submissions.acknowledging && !context.clientId().equals(Original.STORED)
@@ -75,7 +80,7 @@ public final class LateEdits {
             return received.subjects.exists(subject) ? marks : JsonObject.EMPTY;
         }
         List<List<Object>> targets = released.isEmpty() && !releasing ? List.of() : targets(channel, operation);
-        boolean repeats = !targets.isEmpty() && (releasing || released.containsAll(targets));
+        boolean repeats = !checking && !targets.isEmpty() && (releasing || released.containsAll(targets));
         targets.forEach(released::remove);
         if (!repeats) {
             return marks;
@@ -91,6 +96,17 @@ public final class LateEdits {
             edits.run();
         } finally {
             releasing = false;
+        }
+    }
+
+    /** Runs edits whose removals are checked even if they repeat returned ones. A job has not seen why those have returned. */
+    public <T> T checked(Supplier<T> edits) {
+        checking = true;
+        job = true;
+        try {
+            return edits.get();
+        } finally {
+            checking = false;
         }
     }
 

@@ -173,6 +173,17 @@ public final class Outbox {
         return take(0);
     }
 
+    /** Runs edits inside a transaction, and returns their operations, which stay collected. */
+    List<PendingOp> submittedBy(Runnable edits) {
+        int start = turn.size();
+        edits.run();
+        submitHeld();
+        if (failure != null) {
+            throw failure;
+        }
+        return part(turn, start, turn.size());
+    }
+
     /** Removes and returns the collected operations from an index on. */
     List<PendingOp> take(int from) {
         if (from == 0) {

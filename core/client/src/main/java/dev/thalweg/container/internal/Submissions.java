@@ -281,6 +281,11 @@ public final class Submissions implements BatchOrder {
         return outbox.collect(edits);
     }
 
+    /** Runs the edits of a transaction, and returns their operations. */
+    public List<PendingOp> submittedBy(Runnable edits) {
+        return outbox.submittedBy(edits);
+    }
+
     /** Called after a message has been applied completely. */
     void endGroup() {
         if (lag > 0) {

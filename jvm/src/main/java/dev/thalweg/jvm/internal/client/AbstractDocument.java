@@ -12,6 +12,7 @@ import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.EditOutcome;
 import dev.thalweg.jvm.PresenceValue;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
@@ -64,6 +65,20 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
     }
 
     @Override
+    public final CompletableFuture<EditOutcome> submit(Consumer<? super T> edits) {
+        return begin(answer -> {
+            if (isDraft() || isEditing()) {
+                throw new IllegalStateException(isDraft() ? "a draft cannot submit edits: use edit and merge"
+                        : "submit cannot be called inside another edit, which could still fail");
+            }
+            submit(edits, answer);
+        });
+    }
+
+    /** Makes edits, and reports their outcome. */
+    abstract void submit(Consumer<? super T> edits, PendingAnswer<EditOutcome> answer);
+
+    @Override
     public final CompletableFuture<@Nullable Void> synced() {
         return future(answer -> {
             if (!rejections.failIfUnreceived(answer)) {
@@ -73,7 +88,8 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
         });
     }
 
-    private void syncFailed() {
+    /** Called when a caller learns that the pending edits cannot be sent. */
+    final void syncFailed() {
         unsentUntold = false;
         pendingTold = rejectsEdits() || state() == ConnectionState.CLOSED;
         // A close() that has ended the wait must still fail.
@@ -491,10 +507,15 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
             deliverUnsent();
         } else if (!isDraft()) {
             // The path / stands for edits that were saved.
-            unsentUntold |= edits.stream().anyMatch(edit -> !edit.path().equals("/"));
+            unsentUntold |= edits.stream().anyMatch(edit -> !edit.path().equals("/") && !isReported(edit));
             SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
                     "{0} edits of {1} could not be sent; call onUnsentEdit to receive them", edits.size(), name());
         }
+    }
+
+    /** Returns whether a caller of {@link #submit} learns that an edit is not saved. */
+    boolean isReported(UnsentEdit edit) {
+        return false;
     }
 
     private void deliverUnsent() {
@@ -527,6 +548,9 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
     }
 
     abstract void whenSynced(PendingAnswer<@Nullable Void> answer);
+
+    /** Returns whether a call of {@link #edit} is running. */
+    abstract boolean isEditing();
 
     /** Does the same, but goes on waiting for the later edits when one is rejected. */
     void whenDecided(PendingAnswer<@Nullable Void> answer) {

@@ -233,6 +233,21 @@ public abstract class AbstractShared<T> implements Shared<T> {
         return future;
     }
 
+    /** Like {@link #future}, but waits for the task, and throws what that throws. */
+    final <R extends @Nullable Object> CompletableFuture<R> begin(Consumer<PendingAnswer<R>> task) {
+        return run(() -> {
+            PendingAnswer<R> answer = new PendingAnswer<>(this, platform.future());
+            pending.add(answer);
+            try {
+                task.accept(answer);
+            } catch (Throwable e) {
+                answer.fail(e);
+                throw e;
+            }
+            return answer.future;
+        });
+    }
+
     /** Fails the pending results of {@link #ask}. */
     final void failQuestions(Failure failure) {
         for (PendingAnswer<?> answer : List.copyOf(pending)) {

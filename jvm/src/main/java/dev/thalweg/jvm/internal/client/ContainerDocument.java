@@ -4,6 +4,7 @@ import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Quorum;
+import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
@@ -11,10 +12,10 @@ import dev.thalweg.container.UnsentWork;
 import dev.thalweg.container.internal.BatchOrder;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.RejectedEdits;
-import dev.thalweg.container.internal.ServiceAudience;
 import dev.thalweg.container.internal.device.StoredContainer;
 import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.EditOutcome;
 import dev.thalweg.jvm.PresenceValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.internal.SafeLog;
@@ -22,15 +23,9 @@ import dev.thalweg.jvm.internal.platform.ClientThread;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.presence.internal.Attendee;
-import dev.thalweg.presence.internal.Latest;
-import dev.thalweg.presence.internal.Presence;
-import dev.thalweg.presence.internal.PresenceEvent;
-import dev.thalweg.presence.internal.Workspace;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.schema.Reading;
 import dev.thalweg.undo.UndoOutcome;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
@@ -48,7 +43,8 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
 
     private final DocumentType<T> type;
     private final List<Waiting> waiting = new ArrayList<>();
-    private final List<Value<?>> values = new ArrayList<>();
+    private final SubmittedEdits submitted;
+    private final ContainerPresence presence = new ContainerPresence(this);
     private final @Nullable StoredContainer stored;
     private final Listeners<JsonObject> editors = new Listeners<>();
     private Container container;
@@ -60,8 +56,6 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
     /* Whether the user has lost the right to write, and results may still be pending from before. */
     private boolean demoted;
     private UndoRedoStackManager undo;
-    private @Nullable Presence presence;
-    private @Nullable ServiceAudience audience;
 
     /** A caller of {@link #synced}, and the latest batch that its container had then, or -1 to ignore rejections. */
     private record Waiting(PendingAnswer<?> caller, Outcome<@Nullable Void> answer, BatchOrder order, int latest) {
@@ -83,6 +77,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
         this.container = container;
         undo = type.recordEdits(container);
         this.stored = stored;
+        submitted = new SubmittedEdits(container);
         ContainerRuntime.of(container).collectReturnedWork();
         observe(container);
         if (stored != null) {
@@ -91,6 +86,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
     }
 
     private void observe(Container opened) {
+        submitted.follow(opened);
         Subscription unusedObjects = opened.observeObjects(object -> {
             Subscription unusedChanges = object.subscribe(event -> changed());
         });
@@ -110,7 +106,11 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
                 reportUnsent(value(), List.of(edit));
             }
         });
-        Subscription unusedRejections = opened.onRejectedEdit(edit -> {
+        Subscription unusedRejections = opened.onRejectedEdit(whole -> {
+            RejectedEdit edit = new RejectedEdit(whole.rejection(), submitted.claim(whole.edits()));
+            if (edit.edits().isEmpty()) {
+                return;
+            }
             List<Outcome<@Nullable Void>> answers = takeWaiting(
                     each -> each.isRejected(ContainerRuntime.of(opened).batchOrder()));
             try {
@@ -136,6 +136,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
         Container previous = container;
         T before = value();
         container = next;
+        submitted.unsent(replacement.unsent());
         previous.dispose();
         Failure failure = replacement.cause() == Replacement.Cause.RECREATED
                 ? Failure.permanent(GONE, "document " + id() + " was deleted, and another one has its id")
@@ -237,6 +238,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
     @Override
     void discard(Outcome<Boolean> outcome) {
         if (stored == null && container.locked()) {
+            // The callers of submit have learned that the document is read-only.
             container.discardPending();
             outcome.succeeded(true);
             return;
@@ -245,10 +247,12 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
         }
         // The new container has nothing pending, which would count as success.
         List<Outcome<@Nullable Void>> answers = takeWaiting();
+        Failure discarded = Failure.permanent(GONE, "the pending edits were discarded");
+        submitted.failPending(discarded);
         try {
             stored.discardPending(outcome);
         } finally {
-            answers.forEach(answer -> answer.failed(Failure.permanent(GONE, "the pending edits were discarded")));
+            answers.forEach(answer -> answer.failed(discarded));
         }
     }
 
@@ -279,7 +283,12 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
     /* A container that is closed already has reported them. */
     @Override
     boolean hasUnreportedEdits() {
-        return !container.disposed() && container.unsentEdits().size() > refusals;
+        return !container.disposed() && !container.unsentEdits().stream().skip(refusals).allMatch(this::isReported);
+    }
+
+    @Override
+    boolean isReported(UnsentEdit edit) {
+        return submitted.isReported(edit);
     }
 
     @Override
@@ -296,11 +305,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
         }
         undo = type.recordEdits(next);
         observe(next);
-        if (presence != null) {
-            presence.dispose();
-            presence = null;
-            values.forEach(Value::open);
-        }
+        presence.reopen();
         if (disconnected()) {
             next.disconnect();
         }
@@ -344,12 +349,14 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
                     if (closed.failure().code() == UNAUTHORIZED || closed.failure().code() == FORBIDDEN) {
                         keepReadable(closed.failure());
                     }
+                    submitted.failPending(closed.failure());
                     List<UnsentEdit> unsent = container.unsentEdits();
                     report(unsent.subList(refusals, unsent.size()), value(), closed.failure().code() == NOT_FOUND,
                             closed.failure());
                 }
             }
             case ContainerEvent.ConnectionChanged changed when cannotSend() -> {
+                submitted.failPending(readOnlyFailure());
                 takeWaiting().forEach(answer -> answer.failed(readOnlyFailure()));
                 if (demoted) {
                     demoted = false;
@@ -396,6 +403,16 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
     @Override
     void apply(Consumer<? super T> edits) {
         container.runTransaction(() -> edits.accept(value()));
+    }
+
+    @Override
+    void submit(Consumer<? super T> edits, PendingAnswer<EditOutcome> answer) {
+        submitted.submit(() -> edits.accept(value()), answer);
+    }
+
+    @Override
+    boolean isEditing() {
+        return container.transaction() != 0;
     }
 
     @Override
@@ -496,94 +513,15 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
 
     @Override
     <V> PresenceValue<V> openPresence(String name, Codec<V> codec) {
-        Value<V> value = new Value<>(name, codec);
-        values.add(value);
-        return value;
-    }
-
-    private Presence presence() {
-        Presence here = presence;
-        if (here == null) {
-            here = Presence.of(container, platform().platform().timers(), platform().platform().ids());
-            presence = here;
-            audience = ServiceAudience.of(container);
-        }
-        return here;
+        return presence.open(name, codec);
     }
 
     @Override
     public void release() {
-        if (presence != null) {
-            presence.dispose();
-        }
+        submitted.settle();
+        presence.dispose();
         if (!container.disposed()) {
             container.dispose();
         }
-    }
-
-    private final class Value<V> extends AbstractPresence<V> {
-        private final String name;
-        private final Codec<V> codec;
-        private Presence all;
-        private Latest<V> latest;
-        private @Nullable V written;
-
-        Value(String name, Codec<V> codec) {
-            super(ContainerDocument.this);
-            this.name = name;
-            this.codec = codec;
-            all = presence();
-            latest = all.workspace(Workspace.DOCUMENT).latest(name, codec);
-            listen();
-        }
-
-        /** Continues in the presence of a new container. */
-        void open() {
-            all = presence();
-            latest = all.workspace(Workspace.DOCUMENT).latest(name, codec);
-            listen();
-            V value = written;
-            if (value != null) {
-                latest.set(value);
-            }
-            changed();
-        }
-
-        private void listen() {
-            Subscription _ = all.subscribe(event -> {
-                if (!(event instanceof PresenceEvent.ValueChanged value) || value.name().equals(name)) {
-                    changed();
-                }
-            });
-        }
-
-        @Override
-        void write(V value) {
-            latest.set(value);
-            written = value;
-        }
-
-        @Override
-        void erase() {
-            latest.clear();
-            written = null;
-        }
-
-        @Override
-        List<Other<V>> remote() {
-            List<Other<V>> others = new ArrayList<>();
-            for (Attendee attendee : all.attendees()) {
-                if (attendee.status() == Attendee.Status.CONNECTED
-                        && latest.remote(attendee) instanceof Reading.Decoded<V> value) {
-                    others.add(new Other<>(attendee.id(), userOf(attendee), value.value()));
-                }
-            }
-            return others;
-        }
-    }
-
-    private String userOf(Attendee attendee) {
-        ServiceAudience.Member member = audience == null ? null : audience.member(attendee.clientId());
-        return member == null ? attendee.id() : member.name();
     }
 }

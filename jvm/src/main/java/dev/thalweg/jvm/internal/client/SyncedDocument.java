@@ -10,6 +10,7 @@ import dev.thalweg.ephemeral.EphemeralEntry;
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
+import dev.thalweg.jvm.EditOutcome;
 import dev.thalweg.jvm.PresenceValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.internal.LocalFirstService;
@@ -199,6 +200,18 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
             }
             return true;
         });
+    }
+
+    @Override
+    void submit(Consumer<? super T> edits, PendingAnswer<EditOutcome> answer) {
+        apply(edits);
+        answer.onFailure = this::syncFailed;
+        open.whenSynced(Outcome.then(answer, report -> answer.succeeded(new EditOutcome.Saved())));
+    }
+
+    @Override
+    boolean isEditing() {
+        return applying;
     }
 
     /* Runs edits that are undone, stored and sent together, and returns their result. */

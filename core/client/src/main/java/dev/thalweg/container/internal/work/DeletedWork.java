@@ -72,6 +72,11 @@ public final class DeletedWork {
         }
     }
 
+    /** Returns whether there is such an edit. */
+    boolean hasOvertaken() {
+        return !overtaken.isEmpty();
+    }
+
     /** Returns those of these edits to whose channels a handle leads, as of the last {@link #renew}. */
     List<PendingOp.Edit> overtaken() {
         List<PendingOp.Edit> placed = new ArrayList<>(overtaken.values());

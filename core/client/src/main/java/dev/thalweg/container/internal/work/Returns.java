@@ -106,6 +106,8 @@ public final class Returns {
 
     /** The work that has returned so far, if an application can ask for it. */
     public @Nullable ReturnedStates list;
+    /** Null unless callers can wait for the outcomes of their edits. */
+    public @Nullable ReturnClaims claims;
     public final DeletedWork deletions;
     private final ContainerRuntime container;
     private @Nullable Run run;
@@ -119,6 +121,11 @@ public final class Returns {
     /** Returns whether more edits may be added to a state. */
     public boolean isOpen(ReturnedState state) {
         return run != null && run.state == state;
+    }
+
+    /** Returns whether an acknowledged edit may still be returned, until the batches that are pending now are decided. */
+    public boolean mayReturnAcknowledged() {
+        return run != null || deletions.hasOvertaken();
     }
 
     /* Returns whether the run shows the batches up to a number, and was begun by a rejection. */
@@ -223,6 +230,9 @@ public final class Returns {
 
     /** Lists edits that cannot be sent. A store on the device takes them over instead. */
     public void unsent(List<UnsentEdit> edits) {
+        if (claims != null) {
+            claims.unsent(edits);
+        }
         if (list != null && !container.store.isOnDevice()) {
             list.addUnsent(container, edits);
         }
@@ -234,7 +244,12 @@ public final class Returns {
         returnWhole(ReturnedState.of(pendingEdits(reason)));
     }
 
+    private List<UnsentEdit> unclaimed(List<UnsentEdit> edits) {
+        return claims == null ? edits : claims.claim(edits);
+    }
+
     private void returnWhole(ReturnedState state) {
+        state.edits = unclaimed(state.edits);
         if (container.store.collects() && !state.edits.isEmpty()) {
             container.store.began(state);
             container.store.ended(state);
@@ -319,7 +334,13 @@ public final class Returns {
      * @param saved acknowledged edits that have just lost their place
      */
     public void returnUnplaced(List<PendingOp.Edit> saved, List<PendingOp> edits, ReturnedState state) {
-        saved.forEach(edit -> state.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
+        for (PendingOp.Edit edit : saved) {
+            UnsentEdit unplaced = UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED);
+            state.add(unplaced);
+            if (claims != null) {
+                claims.unplaced(unplaced);
+            }
+        }
         deletions.select(edits, false).forEach(edit -> state.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
         returnWhole(state);
     }
@@ -424,7 +445,7 @@ public final class Returns {
                 edits.add(ended.state.edits.get(i));
             }
         }
-        ended.state.edits = edits;
+        ended.state.edits = unclaimed(edits);
         container.store.ended(ended.state);
     }
 
