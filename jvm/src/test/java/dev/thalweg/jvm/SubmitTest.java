@@ -30,6 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A job learns the outcome of each of its edits, and needs no listener. */
@@ -236,27 +237,65 @@ class SubmitTest {
         assertSaved(slow);
     }
 
-    @Test
-    void textInADeletedCardIsReturnedAlthoughALaterMoveKeepsTheCardInView() {
-        SharedDocument<Board> job = open(false);
+    private void cutOff(SharedDocument<Board> job, boolean offline) {
+        if (offline) {
+            job.disconnect();
+        }
         service.pause(jobClient);
-        var outcomes = List.of(job.submit(board -> board.type("a", "one")), job.submit(board -> board.type("a", "two")),
-                job.submit(board -> board.finish("a")));
-        assertSaved(ada.submit(board -> board.card("a").remove()));
+    }
+
+    private void reconnect(SharedDocument<Board> job) {
         service.resume(jobClient);
+        job.connect();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void plainWordsInADeletedCardReturnTogetherWithItsMove(boolean stored, boolean offline) {
+        SharedDocument<Board> job = open(stored);
+        List<String> codes = new CopyOnWriteArrayList<>();
+        List<String> texts = new CopyOnWriteArrayList<>();
+        job.onReturnedWork(work -> {
+            work.items().forEach(item -> codes.add(item.code()));
+            texts.add(work.document().text("a").getText());
+        });
+        cutOff(job, offline);
+        job.edit(board -> board.type("a", "one "));
+        job.edit(board -> board.finish("a"));
+        job.edit(board -> board.type("a", "two"));
+        job.edit(board -> board.type("b", "stays"));
+        assertSaved(ada.submit(board -> board.card("a").remove()));
+        reconnect(job);
+        await().untilAsserted(() -> assertThat(codes).containsExactly("late-move", "place-deleted"));
+        assertThat(texts).containsExactly("one two");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void textInADeletedCardIsReturnedAlthoughALaterMoveKeepsTheCardInView(boolean stored, boolean offline) {
+        SharedDocument<Board> job = open(stored);
+        cutOff(job, offline);
+        var outcomes = List.of(job.submit(board -> board.type("a", "one")), job.submit(board -> board.type("a", "two")),
+                job.submit(board -> board.card("a").set("title", "new")), job.submit(board -> board.finish("a")));
+        assertSaved(ada.submit(board -> board.card("a").remove()));
+        reconnect(job);
         assertThat(outcomes).map(outcome -> returned(outcome).code())
-                .containsExactly("place-deleted", "place-deleted", "late-move");
+                .containsExactly("place-deleted", "place-deleted", "place-deleted", "late-move");
         job.close();
     }
 
-    @Test
-    void aTransactionWhoseRequiredNodeIsGoneIsReturned() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactionWhoseRequiredNodeIsGoneIsReturned(boolean offline) {
         SharedDocument<Board> job = open(false);
-        service.pause(jobClient);
+        cutOff(job, offline);
+        var met = job.submit(board -> board.tree().tree().transaction(List.of(board.card("c").node()),
+                () -> board.card("c").remove()));
         var outcome = job.submit(board -> board.tree().tree().transaction(List.of(board.card("a").node()),
                 () -> board.card("b").node().set("title", TreeContent.of(JsonValue.of("after a")))));
         assertSaved(ada.submit(board -> board.card("a").remove()));
-        service.resume(jobClient);
+        reconnect(job);
+        assertSaved(met);
         assertThat(returned(outcome).code()).isEqualTo("place-deleted");
     }
 

@@ -115,6 +115,9 @@ final class Withdrawing {
         }
         PendingBatch first = submissions.pending.batches.peekFirst();
         String late = rejection != null && count == 0 ? rejection.code() : null;
+        List<PendingOp.Edit> placed = reason != null && mayUnplace(first, late)
+                ? submissions.returns.deletions.placedBehindHandles()
+                : List.of();
         boolean many = reason != null && late == null && first != null && submissions.pending.batches.size() > MANY;
         Channel forbidden = many && first != null ? forbidden(first) : null;
         PendingBatch alone = many && first != null && forbidden == null && count == 1 && beginAlone(first) ? first
@@ -155,7 +158,9 @@ final class Withdrawing {
             }
         });
         if (reason != null) {
-            submissions.returns.rejected(byBatch, newestAffected(batches, newest));
+            int affected = newestAffected(batches, newest);
+            returnUnplaced(placed);
+            submissions.returns.rejected(byBatch, affected);
         }
         container.store.withdrawn(reason != null && repeatable ? ids : List.of(), alone != null);
         others.addAll(allocations);
@@ -168,6 +173,31 @@ final class Withdrawing {
         if (rejection != null && !edits.isEmpty()) {
             int number = oldest;
             container.inbound.afterMessage(() -> submissions.reject(new RejectedEdit(rejection, edits), number));
+        }
+    }
+
+    /*
+     * Ada types in a card and drags it, while Bob removes it. Her move keeps the card in her view, so her words lose their
+     * place only when that move is withdrawn.
+     */
+    private boolean mayUnplace(@Nullable PendingBatch first, @Nullable String late) {
+        if (first == null || !container.store.collects() || !submissions.returns.deletions.dependsOnHandles()) {
+            return false;
+        }
+        boolean found = late != null;
+        for (PendingOp operation : first.operations) {
+            found |= moves(operation) || operation instanceof PendingOp.Edit edit && edit.undoes() > 0;
+        }
+        return found;
+    }
+
+    private void returnUnplaced(List<PendingOp.Edit> placed) {
+        Set<String> withdrawn = new HashSet<>();
+        edits.forEach(edit -> withdrawn.add(edit.id()));
+        for (PendingOp.Edit edit : placed) {
+            if (!withdrawn.contains(edit.marks().id) && submissions.returns.deletions.isDetached(edit.owner())) {
+                byBatch.add(new Returns.Withdrawn(null, List.of(submissions.returns.unplaced(edit))));
+            }
         }
     }
 

@@ -35,6 +35,11 @@ public interface DeletingKernel {
         return false;
     }
 
+    /** Returns whether the oldest pending operation has no effect if it is sequenced now, because it requires a deleted place. */
+    default boolean isPrevented(ChannelOperation operation) {
+        return false;
+    }
+
     /** Makes it keep what {@link #hasOverwritten} needs to know about the later operations. */
     default void watchOverwrites() {}
 

@@ -9,6 +9,9 @@ import dev.thalweg.container.internal.PendingOp;
 import dev.thalweg.container.internal.Submissions;
 import dev.thalweg.container.internal.work.ReturnClaims;
 import dev.thalweg.container.internal.work.ReturnReasons;
+import dev.thalweg.container.internal.work.UnsentEdits;
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.jvm.EditOutcome;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.internal.client.AbstractShared.PendingAnswer;
@@ -19,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,6 +61,8 @@ final class SubmittedEdits implements ReturnClaims {
     private final ArrayDeque<Call> sent = new ArrayDeque<>();
     private final ArrayDeque<Call> acknowledged = new ArrayDeque<>();
     private final Map<String, Call> byKey = new HashMap<>();
+    /* By path, the calls with an acknowledged edit of a channel. */
+    private final Map<String, Set<Call>> stored = new HashMap<>();
     private final ArrayDeque<Call> due = new ArrayDeque<>();
     private ContainerRuntime container;
     private boolean scheduled;
@@ -124,11 +130,26 @@ final class SubmittedEdits implements ReturnClaims {
         return others;
     }
 
+    /* The container does not report a transaction whose constraint is violated, because its author has asked for that. */
     @Override
-    public void unplaced(UnsentEdit last) {
-        for (Call call : acknowledged) {
-            if (call.paths.contains(last.path()) && report(call)) {
-                call.returned.putIfAbsent(key(last), last);
+    public void acknowledging(PendingOp.Edit edit) {
+        Call call = byKey.get(edit.marks().id);
+        if (call == null || edit.owner().quarantine() != null) {
+            return;
+        }
+        stored.computeIfAbsent(edit.path(), _ -> new LinkedHashSet<>()).add(call);
+        DeletingKernel kernel = ChannelDriver.deleting(edit.owner().object());
+        if (kernel != null && kernel.isPrevented(edit.operation())) {
+            claim(List.of(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
+        }
+    }
+
+    @Override
+    public void unplaced(UnsentEdit edit) {
+        Set<Call> calls = stored.remove(edit.path());
+        for (Call call : calls == null ? Set.<Call>of() : calls) {
+            if (report(call)) {
+                call.returned.putIfAbsent(key(edit), edit);
             }
         }
     }
@@ -184,6 +205,8 @@ final class SubmittedEdits implements ReturnClaims {
         while (!acknowledged.isEmpty() && isDecided(acknowledged.getFirst().batch)) {
             Call call = acknowledged.removeFirst();
             call.keys.forEach(byKey::remove);
+            call.paths.forEach(path -> stored.computeIfPresent(path,
+                    (_, calls) -> calls.remove(call) && calls.isEmpty() ? null : calls));
             due.add(call);
         }
     }

@@ -84,6 +84,19 @@ public final class DeletedWork {
         return placed;
     }
 
+    /** Returns these and the pending edits of channels to which a handle leads now, the older ones first. */
+    public List<PendingOp.Edit> placedBehindHandles() {
+        renew();
+        List<PendingOp.Edit> placed = overtaken();
+        container.submissions.forEach(operation -> {
+            if (operation instanceof PendingOp.Edit edit && !edit.automatic()
+                    && !container.initial.all().containsValue(edit.owner()) && !isDetached(edit.owner())) {
+                placed.add(edit);
+            }
+        });
+        return placed;
+    }
+
     /** Called before an operation of another client is applied to a channel. */
     public void receiving(Channel channel) {
         if (container.store.watches() && !views.containsKey(channel)

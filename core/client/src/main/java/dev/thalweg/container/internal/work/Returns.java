@@ -334,15 +334,18 @@ public final class Returns {
      * @param saved acknowledged edits that have just lost their place
      */
     public void returnUnplaced(List<PendingOp.Edit> saved, List<PendingOp> edits, ReturnedState state) {
-        for (PendingOp.Edit edit : saved) {
-            UnsentEdit unplaced = UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED);
-            state.add(unplaced);
-            if (claims != null) {
-                claims.unplaced(unplaced);
-            }
-        }
+        saved.forEach(edit -> state.add(unplaced(edit)));
         deletions.select(edits, false).forEach(edit -> state.add(UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED)));
         returnWhole(state);
+    }
+
+    /** Describes an edit of a channel to which no handle leads any more. */
+    public UnsentEdit unplaced(PendingOp.Edit edit) {
+        UnsentEdit unplaced = UnsentEdits.of(edit, ReturnReasons.PLACE_DELETED);
+        if (claims != null) {
+            claims.unplaced(unplaced);
+        }
+        return unplaced;
     }
 
     /** Reports that an edit in a channel may not have had its intended effect. */
@@ -368,6 +371,9 @@ public final class Returns {
     public void acknowledging(PendingOp operation) {
         if (list != null && operation instanceof PendingOp.Edit edit) {
             list.saving(edit);
+            if (claims != null) {
+                claims.acknowledging(edit);
+            }
         }
         if (run != null) {
             run.acknowledged = true;

@@ -219,6 +219,19 @@ final class Removals implements DeletingKernel {
         return false;
     }
 
+    @Override
+    public boolean isPrevented(ChannelOperation operation) {
+        for (Change change : TreeKernel.commitOf(operation).changes) {
+            for (Node node : change.required) {
+                kernel.showTrunk();
+                if (!timeline.forest.inDocument(node)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     private boolean isMissing(Place place) {
         return !place.owner.equals(timeline.forest.top) && kernel.status(place.owner) != TreeNode.Status.IN_DOCUMENT;
     }
