@@ -68,10 +68,10 @@ assert.deepEqual([Tree.parent(his.todo[1]) === his.todo, Tree.parent(his), Tree.
 assert.deepEqual([Tree.is(his.todo[0], [Rule, Card]), Tree.is(his.todo[0], Rule), Tree.is("x", sf.string),
     Tree.schema(his) === Plan, Tree.contains(his, his.todo[0]), Tree.contains(his.done, his.todo[0])],
 [true, false, true, true, true, false]);
-const sow = his.todo[1];
-assert.deepEqual([Tree.find(his, sow.id) === sow, Tree.find(his.todo, sow.id, [Rule, Card]) === sow, Tree.find(sow, sow.id, Card) === sow],
+const second = his.todo[1];
+assert.deepEqual([Tree.find(his, second.id) === second, Tree.find(his.todo, second.id, [Rule, Card]) === second, Tree.find(second, second.id, Card) === second],
     [true, true, true]);
-assert.deepEqual([Tree.find(his, sow.id, Rule), Tree.find(his.done, sow.id), Tree.find(his, "")], [undefined, undefined, undefined]);
+assert.deepEqual([Tree.find(his, second.id, Rule), Tree.find(his.done, second.id), Tree.find(his, "")], [undefined, undefined, undefined]);
 assert.throws(() => Tree.find(his, 7), { code: "argument", message: /identifier/ });
 assert.equal(bob.initialObjects.tree.toJson().todo[1].name, "sow");
 console.log("read");

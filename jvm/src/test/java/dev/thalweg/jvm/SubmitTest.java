@@ -97,7 +97,8 @@ class SubmitTest {
     }
 
     private SharedDocument<Board> open(boolean stored) {
-        var job = (stored ? jobClient.openExisting("board", TYPE, folder) : jobClient.openExisting("board", TYPE)).join();
+        var job = (stored ? jobClient.openExisting("board", TYPE, folder) : jobClient.openExisting("board", TYPE))
+                .join();
         service.settled().join();
         return job;
     }
@@ -338,11 +339,13 @@ class SubmitTest {
             ThalwegClient client = random.nextBoolean() ? adaClient : jobClient;
             SharedDocument<Board> document = client == adaClient ? ada : job;
             switch (random.nextInt(12)) {
-                case 0, 1, 2, 3 -> ada.read(now -> now.has(id) ? words.put(word, ada.submit(board -> board.type(id, word)))
-                        : null);
+                case 0, 1, 2, 3 ->
+                        ada.read(now -> now.has(id) ? words.put(word, ada.submit(board -> board.type(id, word)))
+                                : null);
                 case 4, 5 -> job.read(now -> {
                     List<String> archived = now.has(id) ? List.of(now.text(id).getText()) : List.of();
-                    return archived.isEmpty() ? null : removals.put(job.submit(board -> board.card(id).remove()), archived);
+                    return archived.isEmpty() ? null
+                            : removals.put(job.submit(board -> board.card(id).remove()), archived);
                 });
                 case 6 -> {
                     ids.add(word);

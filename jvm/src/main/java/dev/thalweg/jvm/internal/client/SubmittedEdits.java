@@ -93,7 +93,8 @@ final class SubmittedEdits implements ReturnClaims {
         if (event instanceof ContainerEvent.ChannelQuarantined channel) {
             String path = "/" + channel.dataStoreId() + "/" + channel.channelId();
             sent.stream().filter(call -> call.paths.contains(path)).forEach(call -> fail(call,
-                    Failure.permanent(GONE, "the edit cannot be sent: " + path + " is quarantined: " + channel.reason())));
+                    Failure.permanent(GONE,
+                            "the edit cannot be sent: " + path + " is quarantined: " + channel.reason())));
         }
         schedule();
     }
