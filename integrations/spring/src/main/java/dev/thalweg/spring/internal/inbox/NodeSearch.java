@@ -94,7 +94,8 @@ final class NodeSearch {
     private static JsonObject leaves(TreeNode node) {
         JsonObject.Builder fields = JsonObject.builder();
         for (String key : node.keys()) {
-            if (node.get(key) instanceof TreeNode child && child.kind() == TreeNode.Kind.LEAF) {
+            TreeNode child = node.get(key);
+            if (child != null && child.kind() == TreeNode.Kind.LEAF) {
                 fields.put(key, child.value());
             }
         }
