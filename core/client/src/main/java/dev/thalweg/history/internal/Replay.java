@@ -159,7 +159,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         } catch (HistoryException _) {
             // A restore can go on without the log, and whatever needs it reports this again.
         }
-        memory.expect(copies * EXPANSION * stored);
+        memory.expect(stored * EXPANSION * copies);
         return EXPANSION * stored;
     }
 

@@ -73,8 +73,10 @@ final class RestoreBudget {
 
     private void await(int units, long nanos) throws Refusal {
         if (!take(units, nanos)) {
-            throw new Refusal(503, "Other restores have used the memory for " + waitMillis + " ms. This one needs about "
-                    + units * unit + " bytes, the limit restore-memory is " + limit, RETRY_SECONDS,
+            throw new Refusal(503,
+                    "Other restores have used the memory for " + waitMillis + " ms. This one needs about "
+                            + units * unit + " bytes, the limit restore-memory is " + limit,
+                    RETRY_SECONDS,
                     Reasons.busy("The memory for restores is in use"));
         }
     }

@@ -136,6 +136,7 @@ public final class Difference {
             return changed.size() == 1 ? changed.getFirst().field() : "";
         }
         // The author of a restore has not chosen a row.
-        return restores ? "" : Stream.of(added, moved, removed).flatMap(List::stream).findFirst().map(row -> row.field("")).orElse("");
+        return restores ? "" : Stream.of(added, moved, removed).flatMap(List::stream).findFirst()
+                .map(row -> row.field("")).orElse("");
     }
 }
