@@ -5,8 +5,8 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
 const module = pathToFileURL(resolve(process.argv[2]));
-const { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, Tree, TreeViewConfiguration, UndoRedoStackManager } =
-    await import(module);
+const { SchemaFactory, SharedCounter, SharedMap, SharedString, SharedTree, ThalwegClient, Tree, TreeViewConfiguration,
+    UndoRedoStackManager } = await import(module);
 const { TextDocument } = await import(new URL("thalweg-local.js", module));
 const sf = new SchemaFactory("board");
 class Card extends sf.object("Card", { id: sf.identifier, x: sf.number, text: sf.handle }) {}
@@ -82,6 +82,12 @@ Tree.runTransaction(board, () => Tree.copy(card).x = 5);
 await ada.synced();
 await service.settled();
 assert.deepEqual([viewOf(ben).usual, viewOf(ben).todo[1]].map((each) => ben.resolve(each.text).object.getText()), ["Loose ladder", "Loose ladder"]);
+if (SharedCounter) {
+    const votes = ada.create(SharedCounter);
+    votes.increment(3);
+    board.usual = { x: 0, text: votes.handle };
+    assert.equal(ada.resolve(Tree.copy(board.usual, board.done).text).object.value, 3);
+}
 console.log("copy");
 
 const panel = new UndoRedoStackManager(ada);

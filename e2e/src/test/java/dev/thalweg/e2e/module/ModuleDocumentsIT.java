@@ -98,8 +98,10 @@ class ModuleDocumentsIT {
 
     @Test
     void applicationsChooseTheStepsOfUndoAndCopyNodes() throws Exception {
-        assertThat(run("steps.mjs", "thalweg-app.js")).containsExactly("drag", "stamp", "copy", "separate stack",
-                "local-first");
+        for (String module : List.of("thalweg-app.js", "thalweg-full.js")) {
+            assertThat(run("steps.mjs", module)).containsExactly("drag", "stamp", "copy", "separate stack",
+                    "local-first");
+        }
     }
 
     @Test
