@@ -19,7 +19,7 @@ class LocalModuleIT {
     @Test
     void declarationsMatchExports() throws Exception {
         List<String> said = EsModuleIT.differences(MODULE, ROOT.resolve("web/target/module/thalweg-local.d.ts"));
-        assertThat(said).containsExactly("154 names exported");
+        assertThat(said).containsExactly("167 names exported");
     }
 
     @Test

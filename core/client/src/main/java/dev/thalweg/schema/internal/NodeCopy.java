@@ -81,8 +81,9 @@ public final class NodeCopy {
         var _ = StructureContents.of(node, this::check);
         while (!due.isEmpty()) {
             SharedObject<?, ?> next = due.removeFirst();
-            var _ = check(next instanceof SharedTree tree && tree.root() instanceof TreeNode root ? root.toJson()
-                    : next.snapshot());
+            // The snapshot of a tree lacks an initial value that is not stored yet.
+            TreeNode root = next instanceof SharedTree tree ? tree.root() : null;
+            var _ = check(root != null ? root.toJson() : next.snapshot());
         }
         container.runTransaction(() -> {
             List<TreeContent> content = new ArrayList<>(1);

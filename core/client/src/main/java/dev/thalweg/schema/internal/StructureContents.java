@@ -63,7 +63,8 @@ public final class StructureContents {
         return switch (from) {
             case SharedDirectory directory -> (to, values) -> directory(directory, (Directory) to, values);
             case SharedCell cell -> (to, values) -> {
-                if (cell.get() instanceof JsonValue value) {
+                JsonValue value = cell.get();
+                if (value != null) {
                     ((SharedCell) to).set(values.apply(value));
                 }
             };
@@ -100,9 +101,9 @@ public final class StructureContents {
         TreeContent.Fields node = (TreeContent.Fields) content;
         Map<String, TreeContent> fields = new LinkedHashMap<>();
         node.fields().forEach((key, child) -> {
-            if (!(types.get(node.type()) instanceof NodeSchema.ObjectNode object
-                    && object.fields().get(key) instanceof FieldSchema field
-                    && field.kind() == FieldSchema.Kind.IDENTIFIER)) {
+            FieldSchema field = types.get(node.type()) instanceof NodeSchema.ObjectNode object
+                    ? object.fields().get(key) : null;
+            if (field == null || field.kind() != FieldSchema.Kind.IDENTIFIER) {
                 fields.put(key, convert(child, types, values));
             }
         });
@@ -134,9 +135,11 @@ public final class StructureContents {
             if (from.removing(key)) {
                 continue;
             }
-            if (from.mode() == OrMapMode.TALLY) {
+            boolean counts = from.mode() == OrMapMode.TALLY;
+            JsonValue value = counts ? null : from.register(key);
+            if (counts) {
                 to.increment(key, from.count(key));
-            } else if (from.register(key) instanceof JsonValue value) {
+            } else if (value != null) {
                 to.set(key, values.apply(value));
             } else {
                 to.add(key);

@@ -110,13 +110,17 @@ public final class JsTree {
         if (from == null || to == null) {
             throw new IllegalStateException("a copy needs nodes that have been inserted into a tree");
         }
-        NodeCopy copy = new NodeCopy(from,
-                object -> anyWriter(object) instanceof Writer writer ? writer : StructureContents.ofCommon(object));
+        NodeCopy copy = new NodeCopy(from, JsTree::writer);
         List<TreeNode> made = new ArrayList<>(1);
         target.schema().write(() -> made.add(Js.missing(parent) ? copy.beside()
                 : to.kind() == TreeNode.Kind.ARRAY ? copy.into(to, target.placeOfCopy(from, key))
                         : copy.into(to, storedKey(target.type, Js.text(key, "key")))));
         return TreeItem.out(made.get(0), target.schema());
+    }
+
+    private static @Nullable Writer writer(SharedObject<?, ?> object) {
+        Writer common = StructureContents.ofCommon(object);
+        return common != null ? common : anyWriter(object);
     }
 
     @OmittedFrom(AppModule.class)
