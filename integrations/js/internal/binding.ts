@@ -10,7 +10,7 @@ import { EditorSteps } from "./editor-steps.js";
 import { growthOf, touches } from "./edits.js";
 import { isActive, refocus } from "./focus.js";
 import { hash } from "./hash.js";
-import { textClassOf } from "./hooks.js";
+import { permits, textClassOf } from "./hooks.js";
 import type { ContentOptions, Policy } from "./safe.js";
 import { hasSuggestionKeys, type Adopted, type Suggester } from "./suggested.js";
 import { collaborativeText, TextBinding, type BoundText, type Text, type TextChange } from "./text-binding.js";
@@ -51,8 +51,8 @@ export interface BindingOptions extends ContentOptions {
      */
     readonly container?: EditedContainer | undefined;
     /**
-     * For a string behind a handle, the initial object of `container` that leads to it. The editor is read-only if the token is
-     * limited to other parts. A string that is an initial object needs no such name.
+     * The initial object of `container` whose rights apply. The editor is read-only if the token is limited to other parts. By default, it
+     * is the string itself, or each part whose handles lead to it.
      */
     readonly part?: string | undefined;
     /** What `container` is for a service document, for a local-first text. */
@@ -101,7 +101,7 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
     }
     const part = options.part ?? Object.entries(objects).find(([, object]) => object === options.text)?.[0];
     return () => options.readOnly === true || text.readOnly
-        || (suggester ? !suggester.writable() : part !== undefined && container?.canEdit?.(part) === false);
+        || (suggester ? !suggester.writable() : part === undefined ? !permits(container, options.text, false) : container?.canEdit?.(part) === false);
 }
 
 /** Connects an editor to a text. Beyond a {@link TextBinding}, it has cursors, suggestions and the user's rights. */
@@ -119,8 +119,8 @@ export class Binding extends TextBinding<EditorSteps> {
     #paused = false;
     /* Whether the editor had the focus when it became read-only, and the user has not clicked since. */
     #interrupted = false;
-    /* Whether the user has been in a thread since the editor had the focus. */
-    #inThread = false;
+    /* Whether the user has been in a thread or in another text since the editor had the focus. */
+    #withdrawn = false;
 
     constructor(options: BindingOptions, editor: BoundEditor, private readonly suggester?: Suggester) {
         const { container, session, user } = options;
@@ -162,16 +162,11 @@ export class Binding extends TextBinding<EditorSteps> {
         this.listen("focusout", () => this.#caret?.forget());
         this.listen("pointerdown", () => this.#caret?.confirmed());
         this.listen("keydown", (event) => NAVIGATION.test((event as KeyboardEvent).key) && this.#caret?.confirmed());
-        const hide = (shown: readonly unknown[]) => {
-            if (shown.includes(container) || shown.includes(options.text)) {
-                this.#inThread = true;
-                this.#cursors?.withdraw();
-            }
-        };
+        const hide = (shown: readonly unknown[]) => (shown.includes(container) || shown.includes(options.text)) && this.withdraw();
         selectionHiders.add(hide);
         this.ends.push(() => selectionHiders.delete(hide));
         this.listen("focusin", () => {
-            this.#inThread = false;
+            this.#withdrawn = false;
             this.selectionChanged();
         });
     }
@@ -310,9 +305,15 @@ export class Binding extends TextBinding<EditorSteps> {
         this.steps.stopCapturing();
     }
 
+    /** Hides the selection from other users, until the editor gets the focus again. */
+    withdraw(): void {
+        this.#withdrawn = true;
+        this.#cursors?.withdraw();
+    }
+
     /** Tells other users of the selection if they cannot derive it. Call it when that changes in an editor with the focus; it only starts a timer. */
     selectionChanged(): void {
-        if (!this.#inThread) {
+        if (!this.#withdrawn) {
             this.#cursors?.moved();
         }
         this.#caret?.moved();

@@ -112,6 +112,12 @@ export const settleEdits = (container: object, edits: readonly UnsentEdit[]): vo
 export const placesOf = (container: object, edit: UnsentEdit): readonly EditPlace[] =>
     (edit.places?.length > 0 ? edit.places : editHooksOf(container).placesOf(edit));
 
+/** Returns whether the token permits editing a string, or suggesting in it, in all parts that lead to it: StructureRights. */
+export function permits(container: object | undefined, text: object, suggesting: boolean): boolean {
+    const path = (text as { handle?: { url: string } }).handle?.url;
+    return path === undefined || (hookOf<(path: string, suggesting: boolean) => boolean>(container, "thalweg.permits")?.(path, suggesting) ?? true);
+}
+
 export const tenantOf = (container: object) => hookOf<string>(container, "thalweg.tenant");
 
 /** Returns the beginning of a container's keys in the local storage, or undefined if it has no store. */

@@ -4,6 +4,7 @@ import type { TextRange } from "../comments/characters.js";
 import type { Author, CommentOptions, Comments, Thread } from "../comments/index.js";
 import { authorIn } from "../comments/shared.js";
 import type { Span } from "../internal/blocks.js";
+import { permits } from "../internal/hooks.js";
 import { keepRaw } from "../internal/proxies.js";
 import { suggesters, type Adopted, type Suggester, type Translation } from "../internal/suggested.js";
 import { all } from "../stores/store.js";
@@ -43,7 +44,7 @@ export interface SuggestionsOptions {
     readonly text: SharedString;
     /** The author of new suggestions. By default the user of the access token, whose name also replaces an outdated one. */
     readonly user?: Author | undefined;
-    /** For a string behind a handle, the initial object that leads to it. The rights to that part apply. */
+    /** The initial object whose rights apply. By default the string itself, or each part whose handles lead to it. */
     readonly part?: string | undefined;
     /**
      * Whether a writer who types in, over or deletes the words that another author has suggested makes a counter-offer, although
@@ -126,7 +127,7 @@ export class Suggestions {
         runsOf.set(this, this.#runs);
         // All strings behind the handles of a part have its name.
         const isInitial = Object.values(container.initialObjects).includes(text);
-        identitiesOf.set(this, () => (isInitial && "id" in container && container.id && this.#user ? [this.#user.id, container.id, this.#part] : undefined));
+        identitiesOf.set(this, () => ("id" in container && container.id && this.#user ? [this.#user.id, container.id, isInitial ? this.#part : text.handle.url] : undefined));
         suggesters.set(this, {
             text: this.#text,
             string: text,
@@ -160,7 +161,8 @@ export class Suggestions {
     }
 
     #may(right: "canEdit" | "canSuggest"): boolean {
-        return !this.#container.disposed && !this.#text.readOnly && (this.#part === undefined || this.#container[right](this.#part));
+        return !this.#container.disposed && !this.#text.readOnly
+            && (this.#part === undefined ? permits(this.#container, this.#string, right === "canSuggest") : this.#container[right](this.#part));
     }
 
     /** Whether this client may change the text directly, and accept and decline all suggestions. */

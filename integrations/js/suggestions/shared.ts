@@ -5,5 +5,5 @@ import type { Runs } from "./runs.js";
 /** The runs of each `Suggestions`, for the highlights and the cards. They are not API. */
 export const runsOf = new WeakMap<object, Runs>();
 
-/** Returns the ids of the user and the document of each `Suggestions`, and the name of its part. It is undefined unless these identify its text. */
+/** Returns the ids of the user and the document of each `Suggestions`, and the name or the path of its text. It is undefined while an id is unknown. */
 export const identitiesOf = new WeakMap<object, () => readonly unknown[] | undefined>();

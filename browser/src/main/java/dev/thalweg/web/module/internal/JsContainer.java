@@ -98,6 +98,7 @@ public class JsContainer {
         changes = new DocumentChanges(platform.timers());
         unsent = new UnsentWork(this, container);
         EditHooks.install(this, ContainerRuntime.of(container));
+        StructureRights.install(this, ContainerRuntime.of(container));
         Subscription _ = container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed closed) {
                 pending.fail(closed.failure());
