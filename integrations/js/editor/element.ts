@@ -1,77 +1,69 @@
-// The element thalweg-editor: it creates an editor for its properties, and replaces that when they change.
+// The element thalweg-editor: it shows an editor for its properties, and another one when they change.
 
-import { Editor, Extension, type Extensions } from "@tiptap/core";
-import { Plugin, TextSelection } from "prosemirror-state";
-import type { EditorView } from "prosemirror-view";
-import { anchorsOf } from "../comments/shared.js";
-import { CommentHighlights } from "../comments/tiptap.js";
 import { BaseElement } from "../elements/base.js";
-import { h, setAttributes } from "../elements/dom.js";
-import { en, type EditorMessages } from "../elements/messages/editor.js";
+import { setAttributes } from "../elements/dom.js";
+import { en } from "../elements/messages/editor.js";
 import { announce } from "../internal/adapters.js";
-import { suggesters } from "../internal/suggested.js";
-import { UNDO_REFUSED } from "../internal/undo.js";
 import { same, type Unsubscribe } from "../stores/store.js";
-import { SuggestionHighlights } from "../suggestions/tiptap.js";
 import type { SharedString } from "../thalweg-string.js";
 import type { Container } from "../thalweg.js";
-import { Collaboration } from "../tiptap/index.js";
-import { WordKit } from "../word/tiptap.js";
-import { isAddress } from "./addresses.js";
-import { ReadableDisplay } from "./display.js";
-import { LinkLabels } from "./labels.js";
-import { FURTHER_NODES } from "./nodes.js";
-import { pasteProps } from "./paste.js";
-import { PastedLinks } from "./pasted-links.js";
-import { pictures, type Upload } from "./pictures.js";
-import { Toolbar } from "./toolbar.js";
+import { Instance, type Host } from "./instance.js";
+import type { Destination } from "./pictures.js";
+import { sourceOf, textOf, type Source } from "./source.js";
 import type { EditorProperties } from "./types.js";
-import { WaitingWords } from "./waiting.js";
-
-/* Signs at the start of a line begin these blocks. Inside a line they stay text, as in "20 * 30 * 40". */
-const TYPED_BLOCKS = ["blockquote", "bulletList", "codeBlock", "heading", "horizontalRule", "orderedList", "taskItem"];
-/* Default values are not stored. With Tiptap's, a letter that is typed in a link would lack that link's target and relation. */
-const LINKS = { openOnClick: false, defaultProtocol: "https", shouldAutoLink: isAddress, HTMLAttributes: { target: null, rel: null } };
 
 /* thalweg-document sets it together with the container, while the page must be reloaded. */
 const OUTDATED = "data-thalweg-outdated";
+/* Each hidden editor follows the edits of its text, and holds its pictures. */
+const MAX_HIDDEN = 10;
 
-/* A reader stays in the document, whatever the link's target is. */
-function openLink({ editable, dom }: EditorView, event: MouseEvent): void {
-    const link = (event.target as Element).closest("a");
-    if (!editable && link?.getAttribute("href") && dom.contains(link)) {
-        event.preventDefault();
-        window.open(link.href, "_blank", "noreferrer");
-    }
+/** The selection of an editor that had the focus when it was replaced. */
+interface Left {
+    readonly key: unknown;
+    readonly anchor: number;
+    readonly head: number;
 }
 
+const keyOf = ({ container, text }: Source) => [container.id, text.handle.url];
+
 export class EditorElement extends BaseElement implements EditorProperties {
-    static override readonly properties = ["container", "text", "comments", "suggestions", "upload", "tools"];
-    static override readonly observedAttributes = ["text", "upload", "tools", "aria-label", "aria-labelledby", "aria-describedby"];
+    static override readonly properties = ["container", "text", "comments", "suggestions", "upload", "attachments", "tools"];
+    static override readonly observedAttributes = ["text", "upload", "attachments", "tools", "aria-label", "aria-labelledby", "aria-describedby"];
 
     declare container: EditorProperties["container"];
     declare text: EditorProperties["text"];
     declare comments: EditorProperties["comments"];
     declare suggestions: EditorProperties["suggestions"];
     declare upload: EditorProperties["upload"];
+    declare attachments: EditorProperties["attachments"];
     declare tools: EditorProperties["tools"];
 
-    #running: { readonly editor: Editor; readonly toolbar: Toolbar } | undefined;
-    #name: string | undefined;
-    /* The selection of the previous editor, if that had the focus. */
-    #left: { readonly key: unknown; readonly anchor: number; readonly head: number } | undefined;
+    #shown: Instance | undefined;
+    /* The editors of earlier texts that have steps to undo, the latest one last. */
+    readonly #hidden = new Map<SharedString, Instance>();
+    /* The properties that were read last. A new name or class does not make the base class subscribe again. */
+    #read: unknown;
+    #left: Left | undefined;
+    readonly #host: Host = {
+        texts: () => ({ ...en, ...this.texts }),
+        isEditable: () => !this.hasAttribute(OUTDATED),
+        report: (message) => this.#shown?.toolbar.report(message),
+        update: this.update,
+    };
 
     get dom(): HTMLElement {
-        return this.#running?.editor.view.dom ?? this;
+        return this.#shown?.view.dom ?? this;
     }
 
-    get #texts(): EditorMessages & BaseElement["texts"] {
-        return { ...en, ...this.texts };
+    get #given(): unknown {
+        return [this.text, this.comments, this.suggestions];
     }
 
-    /* React and Vue put the value of an attribute into the property of its name. */
-    get #upload(): Upload | undefined {
-        return this.upload || this.getAttribute("upload") || undefined;
+    /* React and Vue put the value of an attribute into the property of its name. A template writes a boolean one with any string. */
+    get #destination(): Destination | undefined {
+        const { attachments = false } = this;
+        return this.upload || this.getAttribute("upload")
+            || (typeof attachments === "object" ? attachments : String(attachments) === "false" ? undefined : {});
     }
 
     override attributeChangedCallback(name: string, old: string | null, value: string | null): void {
@@ -79,103 +71,95 @@ export class EditorElement extends BaseElement implements EditorProperties {
         return name === "upload" ? this.update() : super.attributeChangedCallback(name, old, value);
     }
 
+    override disconnectedCallback(): void {
+        const { dom } = this;
+        super.disconnectedCallback();
+        this.#keepHidden(undefined);
+        announce(dom);
+    }
+
+    /* Ends the hidden editors of other containers, and the oldest ones beyond the limit. */
+    #keepHidden(container: Container | null | undefined): void {
+        for (const [text, instance] of this.#hidden) {
+            if (instance.source.container !== container || this.#hidden.size > MAX_HIDDEN) {
+                this.#hidden.delete(text);
+                instance.destroy();
+            }
+        }
+    }
+
     protected override subscribe(): Unsubscribe | undefined {
-        const [container, name, left] = [this.container, this.#name = this.text, this.#left];
+        const [{ container, text: given }, left] = [this, this.#left];
+        this.#read = this.#given;
         this.#left = undefined;
-        if (!container || name === undefined) {
-            return undefined;
+        let text: SharedString | undefined;
+        let stop: Unsubscribe | undefined;
+        try {
+            if (container && given != null) {
+                text = textOf(container, given);
+                // Only a handle can arrive before its string. The next subscription ends the wait.
+                stop = text ? undefined : container.on("channelAttached", () => this.resubscribe());
+            }
+        } catch (error) {
+            console.error(`thalweg-editor: ${(error as Error).message}`);
         }
-        const parts: Record<string, unknown> = container.initialObjects ?? {};
-        const text = parts[name] as SharedString | undefined;
-        if (typeof text?.collaborative !== "function") {
-            const known = Object.keys(parts).join(", ");
-            console.error(`thalweg-editor: text must name a SharedString of the container, was ${name}. Its parts are: ${known}`);
-            return undefined;
+        const source = text && sourceOf(container!, text, this);
+        if (source) {
+            stop = this.#show(source);
         }
-        const element = h("div", "editor-text");
-        // In pixels. The toolbar stays at the top of the window, and must not cover the caret.
-        const clearance = { get top() { return (element.previousElementSibling?.clientHeight ?? 0) + 20; }, right: 5, bottom: 24, left: 5 };
-        const waiting = new WaitingWords(container, name, text, () => this.suggestions, () => this.#running?.editor.view);
-        const editor = new Editor({
-            element,
-            onUpdate: () => waiting.update(),
-            injectCSS: false,
-            enableInputRules: TYPED_BLOCKS,
-            enablePasteRules: [PastedLinks.name],
-            extensions: this.#extensions(container, text),
-            editorProps: {
-                attributes: { "aria-multiline": "true", "tabindex": "0" },
-                editable: () => !this.hasAttribute(OUTDATED),
-                scrollMargin: clearance,
-                scrollThreshold: clearance,
-                ...pasteProps,
-                handleDOMEvents: { click: openLink, keydown: (_, event) => toolbar.pressedInText(event) },
-            },
-        });
-        const toolbar: Toolbar = new Toolbar(editor);
-        const { view } = editor;
-        const key = [container.id, name];
-        this.#running = { editor, toolbar };
-        element.addEventListener(UNDO_REFUSED, (event) => {
-            event.preventDefault();
-            toolbar.report((event as CustomEvent<{ redo: boolean }>).detail.redo ? this.#texts.editorRedoRefused : this.#texts.editorUndoRefused);
-            // The step is gone without a transaction.
-            this.update();
-        });
+        this.#keepHidden(container);
+        if (left && source && same(left.key, keyOf(source))) {
+            this.#shown!.focus(left.anchor, left.head);
+        } else if (left && container) {
+            this.#holdFocus();
+        }
+        announce(this.dom);
+        return stop;
+    }
+
+    #show(source: Source): Unsubscribe {
+        const earlier = this.#hidden.get(source.text);
+        const instance = this.#shown = earlier && same(earlier.source, source) ? earlier : new Instance(source, this.#host);
+        const { view, toolbar, element } = instance;
+        this.#hidden.delete(source.text);
+        if (earlier !== instance) {
+            earlier?.destroy();
+        }
         this.role ??= "group";
         this.render();
         this.replaceChildren(toolbar.element, element);
         // Plugins add their styles to the tree that the editor is in.
         view.updateRoot();
         view.dispatch(view.state.tr);
-        if (left && same(left.key, key)) {
-            const at = (position: number) => view.state.doc.resolve(Math.min(position, view.state.doc.content.size));
-            view.dispatch(view.state.tr.setSelection(TextSelection.between(at(left.anchor), at(left.head))));
-            view.focus();
-        }
-        announce(view.dom);
         return () => {
-            waiting.close();
             const { anchor, head } = view.state.selection;
-            this.#left = this.matches(":focus-within") ? { key, anchor, head } : undefined;
-            this.#running = undefined;
-            toolbar.close();
-            editor.destroy();
+            this.#left = this.matches(":focus-within") && !this.matches(":focus") ? { key: keyOf(source), anchor, head } : undefined;
+            if (instance.hide()) {
+                this.#hidden.set(source.text, instance);
+            } else {
+                instance.destroy();
+            }
+            this.#shown = undefined;
             this.replaceChildren();
         };
     }
 
-    #extensions(container: Container, text: SharedString): Extensions {
-        // When a container is replaced, the page may set the other properties later.
-        const own = [this.comments ?? []].flat().filter((each) => anchorsOf.get(each)?.text === text);
-        const [comments, internal] = [own.find((each) => !each.internal), own.find((each) => each.internal)];
-        const suggestions = this.suggestions && suggesters.get(this.suggestions)?.string === text ? this.suggestions : undefined;
-        const name = [container.user["name"], container.user["id"]].find((each) => typeof each === "string") ?? this.#texts.unknownUser;
-        return [
-            WordKit.configure({ starterKit: { link: LINKS } }),
-            ...FURTHER_NODES,
-            ReadableDisplay,
-            LinkLabels,
-            PastedLinks,
-            Collaboration.configure({ text, container, suggestions, user: { name } }),
-            ...(comments ? [CommentHighlights.configure({ comments, internal })] : []),
-            ...(suggestions ? [SuggestionHighlights.configure({ suggestions })] : []),
-            pictures(container, () => this.#upload, () => this.#texts, (message) => this.#running?.toolbar.report(message)),
-            // Tiptap has no event for a change of the user's rights.
-            Extension.create({
-                name: "thalwegElement",
-                addProseMirrorPlugins: () => [new Plugin({ view: () => ({ update: this.update }) })],
-            }),
-        ];
+    /* Keys that were meant for the previous text must not change the next one, but the user keeps their place in the page. */
+    #holdFocus(): void {
+        if (!this.hasAttribute("tabindex")) {
+            this.tabIndex = -1;
+            this.addEventListener("blur", () => this.removeAttribute("tabindex"), { once: true });
+        }
+        this.focus({ preventScroll: true });
     }
 
     protected override render(): void {
-        if (this.#name !== this.text) {
+        if (!same(this.#read, this.#given)) {
             this.resubscribe();
-        } else if (this.#running) {
-            const { editor: { view }, toolbar } = this.#running;
+        } else if (this.#shown) {
+            const { view, toolbar } = this.#shown;
             const given = (name: string) => this.getAttribute(name) ?? undefined;
-            const texts = this.#texts;
+            const texts = this.#host.texts();
             setAttributes(view.dom, {
                 "aria-label": given("aria-label") ?? texts.editorText,
                 "aria-labelledby": given("aria-labelledby"),
@@ -183,7 +167,8 @@ export class EditorElement extends BaseElement implements EditorProperties {
                 "aria-description": view.editable && texts.editorKeys,
                 "aria-readonly": String(!view.editable),
             });
-            toolbar.update(texts, this.tools, this.#upload !== undefined);
+            this.#shown.destination = this.#destination;
+            toolbar.update(texts, this.tools, this.#shown.destination !== undefined);
         }
     }
 }

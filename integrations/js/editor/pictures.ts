@@ -1,17 +1,23 @@
-// Passes chosen, pasted and dropped pictures to the application. The plugin of thalweg/images keeps their places meanwhile.
+// Passes chosen, pasted and dropped pictures to the application, or attaches them to the document. The plugin of thalweg/images
+// keeps their places meanwhile.
 
 import { Extension } from "@tiptap/core";
 import type { EditorMessages } from "../elements/messages/editor.js";
-import { NO_BYTES, typeOf } from "../images/files.js";
+import { withoutMetadata } from "../images/cleaning.js";
+import { MAX_BYTES, NO_BYTES, typeOf } from "../images/files.js";
 import { attachedImages, type ImageOptions } from "../images/prosemirror.js";
 import { Policy } from "../internal/safe.js";
 import { uploaders } from "../internal/uploads.js";
+import { rememberFile } from "../stores/files.js";
+import { fullQuota } from "../stores/quota.js";
 import type { Container } from "../thalweg.js";
 import type { EditorProperties } from "./types.js";
 import { post, Refusal } from "./upload.js";
 
-/** The function of the application, or the address in the attribute. */
-export type Upload = NonNullable<EditorProperties["upload"]> | string;
+type Limits = Extract<EditorProperties["attachments"], object>;
+
+/** The function of the application, the address in the attribute, or the limits of attachments. */
+export type Destination = NonNullable<EditorProperties["upload"]> | string | Limits;
 
 /* A file's type comes from its name, so it counts only for formats that imageType does not know, such as SVG. */
 const OTHER_FORMAT = /^image\/(?!(?:png|jpeg|gif|webp|avif)$)/;
@@ -25,7 +31,25 @@ async function asFile(picture: Blob): Promise<File> {
     return new File([picture], type.startsWith("image/") ? type.replace("/", ".") : "image", { type });
 }
 
-async function store(upload: Upload, file: File, texts: EditorMessages): Promise<string> {
+async function attach(container: Container, file: File, { maxBytes = MAX_BYTES }: Limits, texts: EditorMessages): Promise<string> {
+    if (!await typeOf(file)) {
+        throw new Refusal(texts.editorWrongFormat);
+    }
+    if (!(file.size <= maxBytes)) {
+        throw new Refusal(texts.editorOverLimit(file.size, maxBytes));
+    }
+    try {
+        const { url } = await container.uploadBlob(new Uint8Array(await file.arrayBuffer()));
+        rememberFile(url, file);
+        return url;
+    } catch (error) {
+        const { status, retryable } = error as { status?: number; retryable?: boolean };
+        const reason = fullQuota(error) ? texts.editorStorageFull : status === 413 ? texts.editorTooLarge : retryable && texts.editorNoConnection;
+        throw reason ? new Refusal(reason) : error;
+    }
+}
+
+async function store(upload: NonNullable<EditorProperties["upload"]> | string, file: File, texts: EditorMessages): Promise<string> {
     if (typeof upload === "string") {
         return post(upload, file, texts);
     }
@@ -42,11 +66,11 @@ async function store(upload: Upload, file: File, texts: EditorMessages): Promise
     return url;
 }
 
-export function pictures(container: Container, uploadOf: () => Upload | undefined, texts: () => EditorMessages,
+export function pictures(container: Container, destination: () => Destination | undefined, texts: () => EditorMessages,
     report: (message: string) => void): Extension {
     async function upload(picture: Blob): Promise<string> {
         const file = await asFile(picture);
-        const target = uploadOf();
+        const target = destination();
         if (!target) {
             throw new Refusal(texts().editorNoPictures);
         }
@@ -54,7 +78,7 @@ export function pictures(container: Container, uploadOf: () => Upload | undefine
             throw new Refusal(`${file.name}: ${texts().editorPictureFailed}`);
         }
         try {
-            const url = await store(target, file, texts());
+            const url = await (typeof target === "object" ? attach(container, file, target, texts()) : store(target, file, texts()));
             if (!new Policy({}).acceptsUrl("image", "src", url, "image")) {
                 throw new TypeError(`upload must return a relative, http or https URL, was ${url.slice(0, 100)}`);
             }
@@ -70,8 +94,17 @@ export function pictures(container: Container, uploadOf: () => Upload | undefine
     const options: ImageOptions = {
         container,
         maxBytes: Infinity,
-        onError: ({ cause }) => report(cause instanceof Refusal ? cause.message
-            : (cause as Error).message === NO_BYTES ? texts().editorPictureMissing : texts().editorPictureFailed),
+        prepare(file) {
+            const target = destination();
+            return withoutMetadata(file, typeof target === "object" ? target : {});
+        },
+        onError({ cause }) {
+            const { message, code } = cause as Error & { code?: unknown };
+            if (code === "argument") {
+                console.error("thalweg-editor:", cause);
+            }
+            report(cause instanceof Refusal ? message : message === NO_BYTES ? texts().editorPictureMissing : texts().editorPictureFailed);
+        },
     };
     uploaders.set(options, { upload, label: () => texts().editorUploading });
     return Extension.create({ name: "thalwegPictures", addProseMirrorPlugins: () => [attachedImages(options)] });

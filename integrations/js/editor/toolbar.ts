@@ -27,7 +27,8 @@ export class Toolbar {
     #texts: Texts | undefined;
     #previousKey = "";
 
-    constructor(private readonly editor: Editor) {
+    /** @param reportLater shows a message wherever the user is by then */
+    constructor(private readonly editor: Editor, private readonly reportLater: (message: string) => void) {
         const bar = this.#bar;
         this.#popup = new Popup(editor, this.element, (message) => this.report(message));
         // The text keeps the focus and its selection.
@@ -103,7 +104,7 @@ export class Toolbar {
         input.addEventListener("change", () => {
             this.#alert.replaceChildren();
             if (view.isDestroyed || !insertImages(input.files!, view.state.selection.to)(view.state, view.dispatch, view)) {
-                this.report(this.#texts!.editorPictureFailed);
+                this.reportLater(this.#texts!.editorPictureFailed);
             }
         });
         view.focus();

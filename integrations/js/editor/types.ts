@@ -1,10 +1,11 @@
 import type { Comments } from "../comments/index.js";
 import type { Suggestions } from "../suggestions/index.js";
-import type { Container } from "../thalweg.js";
+import type { SharedString } from "../thalweg-string.js";
+import type { Container, Handle } from "../thalweg.js";
 
 /**
- * The properties of `thalweg-editor`. A new value of any but `upload` and `tools` starts a new editor, which keeps the caret but not the undo steps.
- * Name the text with `aria-label` or `aria-labelledby`, and not with a `label` around the element.
+ * The properties of `thalweg-editor`. A new container, or new comments or suggestions for the same text, start a new editor, which keeps the
+ * caret but not the undo steps. Name the text with `aria-label` or `aria-labelledby`, and not with a `label` around the element.
  *
  * While the user may not edit the text, "Read-only" replaces the toolbar.
  *
@@ -17,15 +18,32 @@ export interface EditorProperties {
      * this and `text`.
      */
     container?: Container | null | undefined;
-    /** The name of a `SharedString` among the initial objects. Also an attribute. */
-    text?: string | undefined;
-    /** The value that `thalweg-threads` gets. The editor highlights those that belong to its text and container. */
-    comments?: Comments | readonly Comments[] | undefined;
-    /** They are ignored unless they belong to the text. */
-    suggestions?: Suggestions | undefined;
+    /**
+     * A `SharedString` of the container, its handle, or the name of one among the initial objects. The name is also an attribute. For a
+     * handle whose string has not arrived yet, the element waits.
+     *
+     * When it gets another text, uploads continue into the previous one. If the focus was in the editor, it moves to the element itself,
+     * so that further keys do not change the new text. The last ten edited texts behind handles keep their undo steps, until the element
+     * leaves the page or gets another container.
+     */
+    text?: string | SharedString | Handle | null | undefined;
+    /**
+     * The value that `thalweg-threads` gets. The editor highlights those that belong to its text and container. With the class `Comments`
+     * itself, it creates an instance for each text, which a `thalweg-threads` with this `editor` lists.
+     */
+    comments?: Comments | readonly Comments[] | typeof Comments | undefined;
+    /** They are ignored unless they belong to the text. The class `Suggestions` works like that of `comments`. */
+    suggestions?: Suggestions | typeof Suggestions | undefined;
+    /**
+     * Whether pictures are stored as attachments of the document, unless there is an `upload`. Also an attribute. An object has limits: a
+     * picture with a side of more than `maxSide` pixels is scaled down, and one that then exceeds `maxBytes`, by default 10,000,000, is refused.
+     *
+     * Attached pictures are shown without this property, too.
+     */
+    attachments?: boolean | { readonly maxBytes?: number | undefined; readonly maxSide?: number | undefined } | undefined;
     /**
      * Stores a picture that the user has chosen, pasted or dropped, and returns its URL, which is relative or has `http` or `https`. The
-     * user sees the message of an error. Without this function, users cannot add picture files. Pictures that pasted HTML names by such
+     * user sees the message of an error. Without this function or `attachments`, users cannot add picture files. Pictures that pasted HTML names by such
      * a URL keep it.
      *
      * A JPEG, PNG, WebP or AVIF file comes without its metadata, such as the place of a photo, as from `cleanImage`. Other formats are

@@ -25,7 +25,7 @@ export class WaitingWords implements WaitingWork {
     #isWaiting = false;
 
     constructor(private readonly container: Container, private readonly name: string, text: SharedString,
-        private readonly suggestions: () => Suggestions | undefined, private readonly view: () => EditorView | undefined) {
+        private readonly suggestions: Suggestions | undefined, private readonly view: () => EditorView | undefined) {
         const { editors } = displaysOf(container);
         const hold = () => this.#hold();
         editors.set(text.id, hold);
@@ -59,7 +59,7 @@ export class WaitingWords implements WaitingWork {
     #follow(local: boolean, origin: unknown): void {
         const connection = this.#connection;
         if (!connection || origin === connection.binding) {
-            this.#isTyped &&= this.suggestions()?.suggesting !== true;
+            this.#isTyped &&= this.suggestions?.suggesting !== true;
             return;
         }
         if (local) {

@@ -80,8 +80,8 @@ export async function cleanImage(file: Blob, { maxSide = Infinity }: CleanOption
 }
 
 /** Returns a picture as {@link cleanImage} does, with the name that it has. Other formats, such as SVG, are returned unchanged. */
-export async function withoutMetadata(file: Blob): Promise<Blob> {
-    const clean = await typeOf(file) ? await cleanImage(file) : file;
+export async function withoutMetadata(file: Blob, options?: CleanOptions): Promise<Blob> {
+    const clean = await typeOf(file) ? await cleanImage(file, options) : file;
     if (clean === file || !(file instanceof File)) {
         return clean;
     }

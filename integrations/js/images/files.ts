@@ -4,6 +4,8 @@ const SIGNATURES = Object.entries({ png: /^\x89PNG/, jpeg: /^\xFF\xD8\xFF/, gif:
 /* A function accepts a limited number of arguments. */
 const CHUNK = 8192;
 
+/** The default size of the largest attached image. */
+export const MAX_BYTES = 10_000_000;
 export const UNKNOWN_FORMAT = "it is not a PNG, JPEG, GIF, WebP or AVIF image";
 export const NO_BYTES = "the clipboard does not have its bytes";
 

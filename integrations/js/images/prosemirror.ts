@@ -17,7 +17,7 @@ import type { Container } from "../thalweg.js";
 import { withoutMetadata } from "./cleaning.js";
 import { completeCopy, contentOf, embedImages, lateFile, PATH } from "./copies.js";
 import { Display, handleOf, isAttachment } from "./display.js";
-import { fromDataUrl, imageType, NO_BYTES, UNKNOWN_FORMAT } from "./files.js";
+import { fromDataUrl, imageType, MAX_BYTES, NO_BYTES, UNKNOWN_FORMAT } from "./files.js";
 import { continueUnseen } from "./unseen.js";
 
 export interface ImageOptions {
@@ -176,7 +176,7 @@ export function attachedImages(options: ImageOptions): Plugin {
 
 /** @param seen false in the editor that continues for a destroyed one */
 function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
-    const { container, maxBytes = 10_000_000, prepare, onError = console.error } = options;
+    const { container, maxBytes = MAX_BYTES, prepare, onError = console.error } = options;
     if (typeof container?.uploadBlob !== "function") {
         throw Object.assign(new TypeError("container must be a service document; local-first texts have no attachments"), { code: "argument" });
     }
@@ -266,7 +266,7 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
     /* The status offers the file if the application may no longer show errors, or never does. A full quota has its own notice. */
     function giveBack(failed: Upload, error: Error): void {
         const isInvalid = error instanceof RangeError || error instanceof TypeError;
-        if (failed.file.size > 0 && (!seen || !current || !options.onError && !isInvalid && !fullQuota(error))) {
+        if (failed.file.size > 0 && (!seen || !current?.view.dom.isConnected || !options.onError && !isInvalid && !fullQuota(error))) {
             workOf(container).set(failed, { kind: "file", file: failed.file });
         }
         report(failed.file, error);

@@ -51,6 +51,9 @@ export const editedBy = new WeakMap<Element, Edited>();
 /** By the results of `bindForm` and `bindInput`. */
 export const formRoots = new WeakMap<object, Element>();
 
+/** The `Comments` and `Suggestions` that a `thalweg-editor` has created, and that the page therefore cannot pass on. */
+export const madeByEditors = new WeakSet<object>();
+
 /** Each hides the selection of an editor from other users, if that edits one of the given containers or strings. */
 export const selectionHiders = new Set<(shown: readonly unknown[]) => void>();
 

@@ -71,6 +71,8 @@ export class Drafts {
     /* By their keys in the map of comments. */
     readonly #sent = new Map<string, Draft>();
     readonly #rejections = new Map<Container, Unsubscribe>();
+    /* The comments that the element lists, by their identities. */
+    #listed = new Map<string, Comments>();
 
     constructor(private readonly host: { readonly texts: Messages; readonly update: () => void }) {}
 
@@ -106,7 +108,7 @@ export class Drafts {
 
     /** Keeps the drafts of these comments, and lets all others wait. */
     follow(sources: readonly Comments[]): void {
-        const byIdentity = new Map(sources.map((comments) => [identityOf(comments), comments]));
+        const byIdentity = this.#listed = new Map(sources.map((comments) => [identityOf(comments), comments]));
         for (const [draft, identity] of [...this.#open, ...waiting]) {
             const comments = sources.find((each) => each === draft.subject.comments) ?? byIdentity.get(identity);
             if (draft.ended || keptBy.get(draft)?.isCleared) {
@@ -175,7 +177,8 @@ export class Drafts {
             .filter(({ value }) => value?.value?.body !== undefined);
         const returned = written.flatMap(({ key, value }) => {
             const sent = this.#sent.get(key);
-            return sent && sent.body.trim() === value!.value!.body && this.#sent.delete(key)
+            // Nobody would see the box of another text, so the status shows its comment.
+            return sent && this.#listed.has(identityOf(sent.subject.comments)) && sent.body.trim() === value!.value!.body && this.#sent.delete(key)
                 ? this.add({ ...sent, ended: false, error: `${texts.commentNotSaved} ${plainReason(rejected, texts)}` }) : [];
         });
         if (returned.length > 0) {

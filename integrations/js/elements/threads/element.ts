@@ -43,7 +43,7 @@ function knownUsers(sources: readonly Comments[], query: string): Person[] {
 
 export class ThreadsElement extends BaseElement implements ThreadsProperties {
     static override readonly properties = ["comments", "internalDocument", "suggestions", "editor", "editors", "form", "target", "users", "moderator", "layout", "selected"];
-    static override readonly observedAttributes = ["moderator", "layout", "selected"];
+    static override readonly observedAttributes = ["editor", "moderator", "layout", "selected"];
 
     declare comments: ThreadsProperties["comments"];
     declare internalDocument: ThreadsProperties["internalDocument"];
@@ -101,6 +101,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #items: readonly Item[] = [];
     #cards: readonly Card[] = [];
     #isInvalid = false;
+    #editorId: string | undefined;
     #notice = "";
     /* What the next update does once the cards are in the page. */
     #afterRender: (() => void) | undefined;
@@ -111,9 +112,11 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const [places, { update }] = [this.#places, this];
         const anchors = () => [...places.sources.map((each) => internalsOf.get(each)!.anchors), ...places.suggestions];
         const previous = anchors();
+        this.#editorId = typeof this.editor === "string" ? this.editor : undefined;
         this.#isInvalid = !places.read();
         if (previous.some((each) => !anchors().includes(each))) {
             this.#decided.take();
+            this.#origin = undefined;
         }
         if (this.#isInvalid) {
             console.error("thalweg-threads: comments and suggestions must be instances of Comments and Suggestions, were", this.comments, this.suggestions);
@@ -162,6 +165,13 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         reportCards(this, undefined);
         this.#drafts.follow([]);
         this.#decided.take();
+    }
+
+    protected override prepare(): void {
+        // The base class subscribes again only for another object, and not for another id.
+        if (typeof this.editor === "string" ? this.editor !== this.#editorId : this.#editorId !== undefined) {
+            this.resubscribe();
+        }
     }
 
     protected override render(): void {

@@ -2,7 +2,7 @@
 
 import type { Comments, TextRange } from "../../comments/index.js";
 import { anchorsOf, internalsOf, isWithdrawn } from "../../comments/shared.js";
-import { editedBy, editorAdapters, formRoots, type EditorAdapter } from "../../internal/adapters.js";
+import { editedBy, editorAdapters, formRoots, madeByEditors, type EditorAdapter } from "../../internal/adapters.js";
 import { originOf } from "../../internal/origin.js";
 import { suggesters } from "../../internal/suggested.js";
 import { same } from "../../stores/store.js";
@@ -49,9 +49,10 @@ export function labelOf(element: Element, comments: Comments, texts: Messages): 
     return field ? `${name} · ${field}` : name;
 }
 
-function domOf(editor: ThreadsProperties["editor"]): HTMLElement | undefined {
+function domOf(given: ThreadsProperties["editor"], host: Element): HTMLElement | undefined {
     try {
-        return ((editor && "view" in editor ? editor.view : editor) as { dom: HTMLElement } | undefined)?.dom;
+        const editor = typeof given === "string" ? (host.getRootNode() as Document).getElementById(given) : given;
+        return ((editor && "view" in editor ? editor.view : editor) as { dom?: HTMLElement } | undefined)?.dom;
     } catch {
         // Tiptap throws while its editor is not mounted.
         return undefined;
@@ -72,21 +73,22 @@ export class Places {
     readonly #parts = new Parts();
 
     /** @param changed is called when {@link read} would have another result, although the properties are the same */
-    constructor(private readonly host: ThreadsProperties, private readonly changed: () => void) {}
+    constructor(private readonly host: Element & ThreadsProperties, private readonly changed: () => void) {}
 
     /** Reads the properties of the element, and the plugins of its editors. Returns whether the properties are valid. */
     read(): boolean {
         const { comments, internalDocument, suggestions, editor, editors } = this.host;
-        const [given, several] = [[comments].flat().filter((each) => each != null), [editors].flat().map(domOf)];
+        const [given, single, several] = [[comments].flat().filter((each) => each != null), domOf(editor, this.host), [editors].flat().map((each) => domOf(each, this.host))];
+        const adapters = [...adaptersOf(single).filter(({ source }) => madeByEditors.has(source)), ...several.flatMap(adaptersOf)];
         const isValid = given.every((each) => internalsOf.has(each)) && (suggestions === undefined || suggesters.has(suggestions));
-        const all = isValid ? [...new Set([...given, suggestions, ...several.flatMap(adaptersOf).map(({ source }) => source)])] : [];
+        const all = isValid ? [...new Set([...given, suggestions, ...adapters.map(({ source }) => source)])] : [];
         const sources = all.filter((each): each is Comments => internalsOf.has(each!));
         this.#parts.begin();
         this.#internal = sources.filter(({ internal }) => internalDocument && !internal)
             .map((each) => this.#parts.keep(internalsOf.get(each)!.anchors, [internalDocument], () => new InternalSource(internalDocument, each, this.changed)));
         this.sources = [...sources, ...this.#internal.flatMap((each) => each.comments ?? [])];
         this.suggestions = all.filter((each): each is Suggestions => suggesters.has(each!));
-        this.editors = [...new Set([domOf(editor), ...several])].filter((each) => each !== undefined);
+        this.editors = [...new Set([single, ...several])].filter((each) => each !== undefined);
         this.#editors = new Map(this.editors.toReversed().flatMap((each) => adaptersOf(each).map(({ text }) => [text, each] as const)));
         this.forget();
         return isValid;
@@ -109,7 +111,7 @@ export class Places {
 
     /** Whether an element is that of one of the editors, which may have been mounted since {@link read}. */
     isEditor(element: Element): boolean {
-        return this.editors.includes(element as HTMLElement) || [this.host.editor, this.host.editors].flat().some((each) => domOf(each) === element);
+        return this.editors.includes(element as HTMLElement) || [this.host.editor, this.host.editors].flat().some((each) => domOf(each, this.host) === element);
     }
 
     editorAround(node: Node | null | undefined): HTMLElement | undefined {

@@ -26,7 +26,7 @@ export type FindUsers = (query: string, signal: AbortSignal, thread?: { readonly
  * - It stays on the words with which it began. If these are deleted, the element asks the user to select others.
  * - A thread that is resolved meanwhile stays in the list, and the reply reopens it.
  * - If the thread is deleted, or a suggestion without a thread is decided, the element offers to start a new thread with the reply.
- * - If the element is moved or removed, or its container is replaced, the next element in this page that shows the same comments to the
+ * - If the element is moved or removed, or its container or its text is replaced, the next element in this page that shows the same comments to the
  *   same user has the comment.
  * - After a reload, it returns when the user opens the document again. Without a store, the browser asks before they leave.
  */
@@ -56,8 +56,11 @@ export interface ThreadsProperties extends CommonProperties {
      * Java has started the thread.
      */
     suggestions?: Suggestions | undefined;
-    /** A `thalweg-editor`, or a Tiptap editor or ProseMirror view that has the plugin for comments or suggestions. */
-    editor?: { readonly view: object } | { readonly dom: object } | null | undefined;
+    /**
+     * A `thalweg-editor` or its id, or a Tiptap editor or ProseMirror view that has the plugin for comments or suggestions. The id is also an
+     * attribute. If a `thalweg-editor` creates the comments or suggestions of its text itself, the element lists these, too.
+     */
+    editor?: string | { readonly view: object } | { readonly dom: object } | null | undefined;
     /** Several editors, such as one in each row. The element also lists the comments and suggestions that they highlight. */
     editors?: readonly ThreadsProperties["editor"][] | undefined;
     /**
