@@ -359,6 +359,8 @@ export interface StoredChange {
     readonly structure?: string;
     /** True for the content of a data structure that the edit has given a new place. That content may be older. */
     readonly listsContent?: boolean;
+    /** True if a link lets no user change this field, list or text, so that it cannot be taken back. */
+    readonly readOnly?: boolean;
     readonly kind: "set" | "insert" | "remove" | "move" | "format" | "interval" | "schema" | "other";
     /** That of changed text, or of the first inserted or removed row or column. */
     readonly position?: number;
@@ -384,7 +386,23 @@ export interface RestorePreview extends Pick<RestoreResult, "omitted" | "omissio
     readonly recalculated?: readonly string[];
 }
 
-/** What a restore has done. */
+/** A {@link StoredEdit} with all or some of its changes. For one field of an object that a change has set, add its key to the `path`. */
+export type RevertedEdit = Pick<StoredEdit, "sequenceNumber" | "changes">;
+
+/** What a revert would do. */
+export interface RevertPreview extends RestorePreview {
+    /** The later changes that have set a field, a format or a place, which therefore stays. */
+    readonly kept: readonly LaterChange[];
+    /** The later work that would go with a row. `after` is what its place has now. */
+    readonly discarded: readonly LaterChange[];
+}
+
+/** The latest change of one user in one place. Its path is that at the time of its edit. */
+export interface LaterChange extends Pick<StoredEdit, "sequenceNumber" | "user"> {
+    readonly change: StoredChange;
+}
+
+/** What a restore or a revert has done. */
 export interface RestoreResult {
     /** A point that includes its edit. */
     readonly sequenceNumber: number;
@@ -522,6 +540,13 @@ export class ThalwegClient {
     restore(id: string, sequenceNumber: number, options?: RestoreOptions): Promise<RestoreResult>;
     /** Tells what {@link restore} would change and leave out. It needs the same rights, but runs no rule or hook. */
     previewRestore(id: string, sequenceNumber: number, options?: RestoreOptions): Promise<RestorePreview>;
+    /**
+     * Takes back the changes of some edits, and keeps all later ones. That is one edit by this user. It rejects with the status 409 if
+     * later work would go with a row, unless `digest` is that of a preview which has named it, and with 410 if the history lacks the edits.
+     */
+    revert(id: string, edits: readonly RevertedEdit[], options?: Omit<RestoreOptions, "parts">): Promise<RestoreResult>;
+    /** Tells what {@link revert} would change, keep and discard. It needs the same rights, but runs no rule or hook. */
+    previewRevert(id: string, edits: readonly RevertedEdit[], options?: WaitOptions): Promise<RevertPreview>;
     /** Lists earlier versions of a document, latest first, at most 100: its summaries. */
     versions(id: string, options?: WaitOptions): Promise<DocumentVersion[]>;
     /**

@@ -1116,6 +1116,8 @@ export interface StoredChange {
   structure?: string;
   /** True for the content of a structure that has got a new place. */
   listsContent?: boolean;
+  /** True if a link lets no user change this place. */
+  readOnly?: boolean;
   kind: "set" | "insert" | "remove" | "move" | "format" | "interval" | "schema" | "other";
   /** That of text, or of the first row or column. */
   position?: number;
@@ -1248,7 +1250,44 @@ export interface RestorePreview {
   recalculated?: string[];
 }
 
-/** What a restore has done. */
+/** What is taken back. */
+export interface RevertRequest {
+  /** Stored edits, each with all or some of its changes. */
+  edits: {
+    sequenceNumber: number;
+    /** Only texts need their values. */
+    changes: StoredChange[];
+  }[];
+  /** That of a preview. Without it, no later work is discarded. */
+  digest?: string;
+}
+
+/** The latest change of one user in one place. */
+export interface LaterChange {
+  sequenceNumber: number;
+  user: HistoryUser;
+  change: StoredChange;
+}
+
+/** What a revert would do. */
+export interface RevertPreview {
+  /** They apply to the present state. */
+  changes: StoredChange[];
+  /** Each thing that would not be taken back. */
+  omitted: string[];
+  /** One for each of these. */
+  omissions: RestoreOmission[];
+  /** Those because of which something stays. */
+  kept: LaterChange[];
+  /** The later work that would go with a row. */
+  discarded: LaterChange[];
+  /** As for a restore. */
+  recalculated: string[];
+  /** Stands for all this, except positions and indexes. */
+  digest: string;
+}
+
+/** What a restore or a revert has done. */
 export interface RestoreResult {
   /** A point that includes its edit. */
   sequenceNumber: number;

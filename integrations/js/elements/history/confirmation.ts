@@ -1,6 +1,6 @@
 // The card that shows what a restore will do, and asks whether to do it.
 
-import type { RestorePreview, StoredChange, StoredEdit, ThalwegError } from "../../thalweg.js";
+import type { RestorePreview, RevertedEdit, RevertPreview, StoredEdit, ThalwegError } from "../../thalweg.js";
 import { nameOf } from "../authors.js";
 import { button, h, setAttributes, setChildren, setText } from "../dom.js";
 import { bodyOf } from "../values.js";
@@ -11,15 +11,16 @@ import type { Names } from "./names.js";
 import { overwrittenBy } from "./overwritten.js";
 import { passagesOf } from "./passages.js";
 import { forecastOf } from "./results.js";
+import { laterWorkOf } from "./revert.js";
 import type { Host } from "./row.js";
 
 /* How many of the latest operations are searched for the authors of what a restore takes back. */
 const SEARCHED_OPERATIONS = 3000;
 
-/** A version, or with `only` one field, row or text of it. */
+/** A version, or with `edits` the changes of one line, whose `point` is the one after them. */
 export interface Target {
     readonly point: number;
-    readonly only?: StoredChange;
+    readonly edits?: readonly RevertedEdit[] | undefined;
 }
 
 /** Returns one item for each field, row and text that will change. */
@@ -62,11 +63,12 @@ export function confirmation(question: string, target: Target, host: Host, close
         const result = await host.preview(target)
             .catch((error: Partial<ThalwegError>) => (error.status === 404 ? undefined : Promise.reject(error)))
             .finally(() => setText(note, ""));
-        const authors = result && await authorsOf(result, target, host);
+        const authors = result && !target.edits ? await authorsOf(result, target, host) : "";
         shown = result ?? {};
         if (result) {
             const names = host.names();
-            setChildren(list, [...itemsOf(result, names, describe), !!authors && h("div", "muted", { dir: "auto" }, authors)]);
+            const remarks = target.edits ? laterWorkOf(result as RevertPreview, names) : [authors];
+            setChildren(list, [...itemsOf(result, names, describe), ...remarks.map((each) => !!each && h("div", "muted", { dir: "auto" }, each))]);
             setText(note, forecastOf(result, names));
             note.before(list.hasChildNodes() ? list : "");
         }

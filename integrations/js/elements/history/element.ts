@@ -1,6 +1,6 @@
 import { adapterListeners } from "../../internal/adapters.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
-import type { Container, RestoreOptions, ThalwegError } from "../../thalweg.js";
+import type { Container, ThalwegError } from "../../thalweg.js";
 import { BaseElement } from "../base.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import { inWords } from "../values.js";
@@ -212,7 +212,10 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             select: (row, point) => this.#select(row, point),
             names: () => this.#names(container),
             mayRestore: (part) => (part ? this.parts?.includes(part) !== false && this.#mayEdit([part]) : this.#mayEdit(this.parts)),
-            preview: async (target) => (await this.#synced()).client.previewRestore(container.id!, target.point, this.#options(target)),
+            preview: async ({ point, edits }) => {
+                const { id } = await this.#synced();
+                return edits ? client.previewRevert(id, edits) : client.previewRestore(id, point, { parts: this.parts });
+            },
             restore: (target, digest) => this.#restore(target, digest),
             compare: (entry, origin) => this.#showComparison(entry, origin),
             explain: (error) => failureOf(error, this.texts),
@@ -336,18 +339,10 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         }).catch((error: unknown) => this.#report(failureOf(error, this.texts), true));
     }
 
-    #options({ only }: Target, digest?: string): RestoreOptions {
-        if (!only) {
-            return { parts: this.parts, digest };
-        }
-        // Its values can be large, and the service does not need them.
-        const { before: _before, after: _after, ...place } = only;
-        return { parts: [place], digest };
-    }
-
-    async #restore(target: Target, digest?: string): Promise<void> {
+    async #restore({ point, edits }: Target, digest?: string): Promise<void> {
         const host = this.#host!;
-        await this.#write(async ({ client, id }) => resultOf(await client.restore(id, target.point, this.#options(target, digest)), host.names(), !!target.only));
+        await this.#write(async ({ client, id }) =>
+            resultOf(await (edits ? client.revert(id, edits, { digest }) : client.restore(id, point, { parts: this.parts, digest })), host.names(), !!edits));
         this.#result.focus();
         this.#select();
     }

@@ -6,6 +6,9 @@ import type { Messages } from "../messages/index.js";
 import { linkReason, reasonKeyOf } from "../reasons.js";
 import type { Names } from "./names.js";
 
+/* The preview of a revert names these omissions with their authors. */
+const LATER = "historyLater";
+
 /** Returns what a user reads about a failed request, and logs what a developer needs. */
 export function failureOf(error: unknown, texts: Messages): string {
     console.warn("Thalweg:", error);
@@ -47,7 +50,7 @@ function omittedIn({ omissions = [] }: RestoreResult | RestorePreview, names: Na
             lost.add(`${title || names.texts.valueEntry} (${name})`);
         } else if (key === "historyNotReturned") {
             lost.add(title ? names.texts.valueField(names.label(part, field!.split(".")), title) : name);
-        } else {
+        } else if (key !== LATER) {
             inexact.add(name);
         }
     });
@@ -72,7 +75,7 @@ export function forecastOf(preview: RestorePreview, names: Names): string {
 /**
  * Returns what a user reads about a restore, and logs the reasons of its omissions for developers.
  *
- * @param single whether it was that of one field, row or text
+ * @param single whether it was a revert
  */
 export function resultOf(result: RestoreResult, names: Names, single: boolean): string {
     const { texts } = names;
@@ -81,7 +84,7 @@ export function resultOf(result: RestoreResult, names: Names, single: boolean): 
     result.omitted.filter((_, i) => result.omissions?.[i]?.key !== "historyCommentsStay")
         .forEach((line) => console.warn(`Thalweg: not restored: ${line}`));
     return [
-        result.unchanged ? texts.historyNotRestored : kept || lost ? partial : whole,
+        result.unchanged ? texts.historyNotRestored : kept || lost || result.omissions?.some(({ key }) => key === LATER) ? partial : whole,
         kept && texts.historyKept(kept),
         lost && texts.historyLost(lost),
         comments && texts.historyCommentsStay,

@@ -139,14 +139,15 @@ export class Row {
         this.#items = new Map(this.#steps.slice(0, count).map(({ user, point, text, revert }, i, steps) => {
             // The button of the row restores its last step.
             const restorable = mayRestore && !this.host.timeline.node && i > 0 && point !== steps[i - 1]!.point;
-            const revertible = mayRestore && revert !== undefined && this.host.mayRestore(revert.only!.part);
-            const key = JSON.stringify([point, text, restorable, revertible, revert?.only!.path]);
+            const first = revert?.[0]!.changes[0];
+            const revertible = mayRestore && first !== undefined && this.host.mayRestore(first.part);
+            const key = JSON.stringify([point, text, restorable, revertible, first?.path, first?.position]);
             const action = (shape: string, label: string, target: Target) => {
                 const origin: HTMLElement = iconButton(shape, label, () => this.#ask(target, origin));
                 return origin;
             };
             const create = () => h("li", "", {}, h("span", "", { dir: "auto" }, h("bdi", "", {}, nameOf(user, texts)), " ", h("span", "", {}, text)),
-                restorable && action(RESTORE, texts.historyRestoreStep, { point }), revertible && action(REVERT, texts.historyRevert, revert));
+                restorable && action(RESTORE, texts.historyRestoreStep, { point }), revertible && action(REVERT, texts.historyRevert, { point, edits: revert }));
             return [key, this.#items.get(key) ?? create()];
         }));
         setChildren(this.#list, [...this.#items.values()]);
@@ -199,8 +200,8 @@ export class Row {
         };
         close();
         // Its update must come before the card takes the focus.
-        this.host.select(this, target.only ? this.entry.sequenceNumber : target.point);
-        const question = isOfRow ? texts.historyQuestion : target.only ? texts.historyRevertQuestion : texts.historyStepQuestion;
+        this.host.select(this, target.edits ? this.entry.sequenceNumber : target.point);
+        const question = isOfRow ? texts.historyQuestion : target.edits ? texts.historyRevertQuestion : texts.historyStepQuestion;
         const card = confirmation(question, target, this.host, () => {
             close();
             this.host.select(this, this.entry.sequenceNumber);

@@ -3,10 +3,9 @@
 import { same } from "../../stores/store.js";
 import { DELETION, FORMAT, INSERTION, withoutTags } from "../../suggestions/tags.js";
 import type { Attributes } from "../../thalweg-local.js";
-import type { Author, StoredChange, StoredEdit } from "../../thalweg.js";
+import type { Author, RevertedEdit, StoredChange, StoredEdit } from "../../thalweg.js";
 import { bodyOf, isResolution, memberOf } from "../values.js";
 import { charactersOf, isElement, isEmpty, isIndex, isObject, isText, repeatedIn } from "./changes.js";
-import type { Target } from "./confirmation.js";
 import { Decisions } from "./decisions.js";
 import type { Names } from "./names.js";
 import type { HistoryProperties } from "./types.js";
@@ -19,8 +18,8 @@ export interface Step {
     point: number;
     /** The words after the name of the user. */
     text: string;
-    /** The restore that takes it back, unless it changes no field, row or text. */
-    readonly revert?: Target | undefined;
+    /** The changes that it shows, if a user can take them back. */
+    readonly revert?: RevertedEdit[] | undefined;
 }
 
 /** What one user has typed and deleted at one place of a text. */
@@ -40,11 +39,11 @@ const formatOf = (content: unknown) => withoutTags(memberOf(content, "properties
 const strikes = (change: StoredChange) => change.kind === "format" && gains(change, DELETION) && !has(change.before, INSERTION);
 
 /* Comments and suggestions have their own buttons, and the cells of a matrix return only together. */
-function revertOf(only: StoredChange, point: number): Target | undefined {
+function revertOf(only: StoredChange, sequenceNumber: number): RevertedEdit[] | undefined {
     const { kind, path, position, before, after } = only;
     const isReview = bodyOf(after ?? before) !== undefined || isResolution(after ?? before) || has(after, INSERTION) || strikes(only) || gains(only, FORMAT);
     const isMatrix = position === undefined ? !isElement(only) && isIndex(path.at(-1)) && isIndex(path.at(-2)) : !isText(only);
-    return kind === "other" || isReview || isMatrix ? undefined : { point: point - 1, only };
+    return kind === "other" || only.readOnly || isReview || isMatrix ? undefined : [{ sequenceNumber, changes: [only] }];
 }
 
 /** Returns the steps of some edits, the latest one first. */
@@ -82,6 +81,8 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
                     open.set(user.id, passage);
                     passages.push(passage);
                     steps.push(passage.step);
+                } else {
+                    passage.step.revert?.push({ sequenceNumber: point, changes: [change] });
                 }
                 passage.step.point = point;
                 open.forEach((each, id) => (each === passage ? extend(each, change) : isInside(each, change) ? open.delete(id) : shift(each, change)));
@@ -104,8 +105,21 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
         }
     }
     passages.forEach((passage) => (passage.step.text = sentenceOf(passage, names)));
-    return steps.filter(({ text }) => text).sort((one, other) => other.point - one.point)
-        .filter(({ kind, user, text }, i, sorted) => kind === "decision" || text !== sorted[i - 1]?.text || user.id !== sorted[i - 1]?.user.id);
+    return withoutRepetitions(steps.filter(({ text }) => text).sort((one, other) => other.point - one.point));
+}
+
+/* A line also stands for the equal ones of its edit, such as the format of each paragraph of a selection. */
+function withoutRepetitions(steps: readonly Step[]): Step[] {
+    const lines: Step[] = [];
+    for (const step of steps) {
+        const line = lines.at(-1);
+        if (step.kind === "decision" || step.text !== line?.text || step.user.id !== line.user.id) {
+            lines.push(step);
+        } else if (step.point === line.point) {
+            step.revert?.forEach((edit) => line.revert?.push(edit));
+        }
+    }
+    return lines;
 }
 
 function continues({ first, start, inserted, suggested }: Passage, change: StoredChange): boolean {

@@ -25,6 +25,11 @@ public record StoredEdit(int sequenceNumber, Instant time, Author user, List<Cha
         changes = List.copyOf(changes);
     }
 
+    /** Returns the same edit with only some of its changes, for {@link ThalwegClient#revertRequest}. */
+    public StoredEdit only(Change... some) {
+        return new StoredEdit(sequenceNumber, time, user, List.of(some));
+    }
+
     static StoredEdit read(JsonObject json) throws ProtocolException {
         return new StoredEdit(HistoryJson.point(json, "sequenceNumber"), HistoryJson.time(json, "time"),
                 Author.read(json.object("user")), HistoryJson.list(json, "changes", StoredEdit::change));

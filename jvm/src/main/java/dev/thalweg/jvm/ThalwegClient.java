@@ -588,6 +588,15 @@ public final class ThalwegClient implements AutoCloseable {
     }
 
     /**
+     * Returns a request that takes back the changes of some edits, and keeps all later ones.
+     *
+     * @param edits from {@link #changes}. For some of the changes of one, use {@link StoredEdit#only}
+     */
+    public RevertRequest revertRequest(String id, List<StoredEdit> edits) {
+        return new RevertRequest(documents, id, edits);
+    }
+
+    /**
      * Lists earlier versions of a document, latest first, at most 100. These are its initial content and its
      * summaries, which the service writes every one to ten minutes during edits, and after the last client has left.
      * It can leave one out while users only insert a little text into a large document.

@@ -286,6 +286,10 @@ class RoutesTest {
                 "id");
         call("PUT " + history + "/versions/{version}", token, "{'name':'Final'}", "acme", "notes-1", version);
         call("GET " + history + "/versions", token, "", "acme", "notes-1");
+        String edits = "{'edits':[{'sequenceNumber':" + edited
+                + ",'changes':[{'part':'root','path':['soup'],'kind':'set'}]}]}";
+        call("POST " + history + "/revert/preview", token, edits, "acme", "notes-1");
+        call("POST " + history + "/revert", token, edits, "acme", "notes-1");
         call("POST " + history + "/restore/preview", token, "{'sequenceNumber':0}", "acme", "notes-1");
         call("POST " + history + "/restore", token, "{'sequenceNumber':0}", "acme", "notes-1");
         assertThat(text(call("GET " + history, token, "", "acme", "notes-1"), "periods", "users", "id"))

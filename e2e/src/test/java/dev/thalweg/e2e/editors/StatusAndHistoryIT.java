@@ -14,6 +14,7 @@ import dev.thalweg.e2e.support.Axe;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -423,7 +424,6 @@ class StatusAndHistoryIT extends OrderForms {
         steps.filter(new Locator.FilterOptions().setHasText("removed")).getByLabel("Take back this change").click();
         assertThat(differences.first()).containsText("Added: “saw”");
         assertThat(differences.nth(1)).containsText("of “saw”");
-        assertThat(latest.locator(".thalweg-card")).containsText("This takes back changes by Bob <img src=x>.");
         button("Restore").click();
         assertThat(page.locator(".thalweg-result")).hasText("The change was taken back.");
         assertThat(steps.first()).hasText("Ada added “saw” to Lines");
@@ -447,6 +447,40 @@ class StatusAndHistoryIT extends OrderForms {
         for (String named : List.of("Removed: [image Quay", "Remove bold from", "Remove link /may from May")) {
             assertThat(text).containsText(named);
         }
+    }
+
+    @Test
+    void takesBackOnlyItsLineAndNamesLaterWork() {
+        visit(WRITER, "");
+        for (String keys : List.of("Deliver ", "in Mayy")) {
+            run("ada.editor.view.dispatch(ada.editor.state.tr.insertText('" + keys
+                    + "')); await ada.container.synced()");
+        }
+        run("ada.editor.commands.deleteRange({ from: 15, to: 16 }); ada.order.priority = 'HIGH';"
+                + " await ada.container.synced(); ada.order.lines.insertAtEnd({ article: 'file', count: 2 })");
+        page.waitForCondition(() -> (Boolean) page.evaluate("bob.order.lines.length === 2"));
+        asBob("bob.editor.view.dispatch(bob.editor.state.tr.insertText('Urgent: ', 1))", "bob.order.lines[1].count = 7",
+                "bob.order.priority = 'LOW'", "bob.order.priority = 'HIGH'", "bob.order.budget = '1'");
+        run("ada.order.budget = '2'");
+        assertThat(steps.first()).containsText("from 1 to 2");
+        page.locator(".thalweg-period > button").first().click();
+        Locator card = page.locator(".thalweg-period .thalweg-card");
+        Consumer<String> ask = line -> steps.filter(new Locator.FilterOptions().setHasText(line))
+                .getByLabel("Take back this change").click();
+
+        ask.accept("set Spending limit to 1");
+        assertThat(card).containsText("Ada has changed Spending limit since. That change stays.");
+        ask.accept("added “file”");
+        assertThat(card).containsText("This also removes later work by " + BOB + " in Quantity of “file”: 7.");
+        button("Restore").click();
+        page.waitForCondition(() -> (Boolean) page.evaluate("bob.order.lines.length === 1"));
+        assertThat(steps.first()).containsText("removed “file”");
+
+        page.locator(".thalweg-period > button").first().click();
+        ask.accept("wrote “Deliver in May”");
+        assertThat(card.locator("del").last()).containsText("Deliver in May");
+        button("Restore").click();
+        page.waitForCondition(() -> (Boolean) page.evaluate("bob.editor.getText() === 'Urgent: '"));
     }
 
     @Test

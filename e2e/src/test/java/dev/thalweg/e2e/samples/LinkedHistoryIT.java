@@ -93,6 +93,10 @@ class LinkedHistoryIT {
                 "Datenbank hat Saldo von 100 auf 250 geändert", "Datenbank hat Raum auf „A1“ gesetzt",
                 "Datenbank hat Ort bei „Montag“ auf „Nord“ gesetzt", "ada hat „Chirurgie“ zu Fachgebiete hinzugefügt",
                 "ada hat Nachname von „Berg“ auf „Bergmann“ geändert", "Datenbank hat das Dokument erstellt");
+        for (String field : List.of("Saldo", "Notizen")) {
+            assertThat(steps.filter(new Locator.FilterOptions().setHasText(field))
+                    .getByLabel("Diese Änderung zurücknehmen")).hasCount(field.equals("Saldo") ? 0 : 1);
+        }
         button(page, "Versionen vergleichen").click();
         assertThat(page.locator(".thalweg-difference > .thalweg-name"))
                 .hasText(new String[] {"Saldo", "Nachname", "Raum", "Ort bei „Montag“", "Notizen"});

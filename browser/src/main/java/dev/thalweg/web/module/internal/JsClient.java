@@ -450,6 +450,25 @@ public final class JsClient {
         return request(HistoryRequest.PREVIEW_RESTORE, id, options, restored(sequenceNumber, options));
     }
 
+    /** Takes back the changes of some edits. */
+    @JSExport
+    public JSPromise<Object> revert(JSObject id, JSObject edits, JSObject options) {
+        return request(HistoryRequest.REVERT, id, options, withDigest(reverted(edits), options));
+    }
+
+    /** Tells what that would do. */
+    @JSExport
+    public JSPromise<Object> previewRevert(JSObject id, JSObject edits, JSObject options) {
+        return request(HistoryRequest.PREVIEW_REVERT, id, options, reverted(edits));
+    }
+
+    /* The values of changes can be large, and the service needs only those of texts. */
+    @JSBody(params = "edits", script = """
+            return JSON.parse(JSON.stringify({ edits: edits }, function(name, value) {
+              return this.part && this.position == null && (name == 'before' || name == 'after') ? undefined : value;
+            }));""")
+    private static native JSObject reverted(JSObject edits);
+
     private static JSObject restored(JSObject sequenceNumber, JSObject options) {
         return members(POINT, sequenceNumber, "parts", Js.member(options, "parts"));
     }

@@ -9,7 +9,6 @@ import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
-import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.restore.internal.Restorer;
 
@@ -25,14 +24,19 @@ public record InMemoryReplaying(ChannelTypes types, Timers timers, Ids ids) impl
     @Override
     public void answer(Call call, Outcome<JsonObject> outcome) throws ProtocolException, HistoryException {
         Replay<RuntimeException> replay = new Replay<>(call.source(), call.documentId(), types, Long.MAX_VALUE);
-        if (call.request() == HistoryRequest.CHANGES) {
-            outcome.succeeded(replay.changes(call.arguments()));
-        } else if (call.request() == HistoryRequest.PREVIEW_RESTORE) {
-            outcome.succeeded(replay.preview(call.arguments(), LinkedParts.NONE).answer(Scopes.ALL));
-        } else {
-            Restorer.run(new ContainerServices(call.service(), timers, ids, types, ContainerOptions.DEFAULT,
-                    Replay.RESTORER.granted(call.user(), Scopes.ALL)),
-                    replay.restore(call.arguments(), LinkedParts.NONE), RESTORE_MILLIS, cause -> {}, outcome);
+        JsonObject arguments = call.arguments();
+        switch (call.request()) {
+            case CHANGES -> outcome.succeeded(replay.changes(arguments));
+            case PREVIEW_RESTORE -> outcome.succeeded(replay.preview(arguments, LinkedParts.NONE).answer(Scopes.ALL));
+            case PREVIEW_REVERT -> outcome
+                    .succeeded(new RevertLog<>(replay, arguments, LinkedParts.NONE).preview().answer(Scopes.ALL));
+            case REVERT -> run(call, new RevertLog<>(replay, arguments, LinkedParts.NONE).request(), outcome);
+            default -> run(call, replay.restore(arguments, LinkedParts.NONE), outcome);
         }
+    }
+
+    private void run(Call call, Restorer.Request request, Outcome<JsonObject> outcome) {
+        Restorer.run(new ContainerServices(call.service(), timers, ids, types, ContainerOptions.DEFAULT,
+                Replay.RESTORER.granted(call.user(), Scopes.ALL)), request, RESTORE_MILLIS, cause -> {}, outcome);
     }
 }

@@ -68,6 +68,11 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         this(source, documentId, types, maxBytes, RestoreMemory.unlimited());
     }
 
+    /** Returns the name of a kind of change in the routes. */
+    public static String name(Change.Kind kind) {
+        return KINDS.getOrDefault(kind, "other");
+    }
+
     /** Returns the kind of change that has a name in the routes. Later versions may send further ones. */
     public static Change.Kind kind(String name) {
         for (Map.Entry<Change.Kind, String> kind : KINDS.entrySet()) {
@@ -200,9 +205,10 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         JsonArray parts = arguments.has("parts") ? arguments.array("parts") : null;
         if (parts != null && parts.size() == 1 && parts.values().get(0) instanceof JsonObject place) {
             Selection only = Selection.read(place);
-            return new Restorer.Request(documentId, earlier, log, List.of(only.part()), only, link, point -> true);
+            return new Restorer.Request(documentId, earlier, log, List.of(only.part()), only, null, link,
+                    point -> true);
         }
-        return new Restorer.Request(documentId, earlier, log, parts == null ? null : parts.strings(), null, link,
+        return new Restorer.Request(documentId, earlier, log, parts == null ? null : parts.strings(), null, null, link,
                 point -> true);
     }
 
@@ -306,7 +312,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
                 .putIfPresent("newParent", json(change.newParent()))
                 .putIfPresent("structure", structure == null ? null : structure.path())
                 .putIfPresent("listsContent", change.listsContent() ? JsonValue.of(true) : null)
-                .put("kind", KINDS.getOrDefault(change.kind(), "other"))
+                .put("kind", name(change.kind()))
                 .putIfPresent("position", change.position() < 0 ? null : JsonValue.of(change.position()))
                 .putIfPresent("before", change.before()).putIfPresent("after", change.after()).build();
     }
@@ -317,7 +323,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
                         .build();
     }
 
-    private void requireUsable(ContainerReplica replica, SequencedMessage applied) throws ProtocolException {
+    void requireUsable(ContainerReplica replica, SequencedMessage applied) throws ProtocolException {
         if (replica.container().disposed() || replica.sequenceNumber() != applied.sequenceNumber()) {
             throw new ProtocolException("the message " + applied.sequenceNumber() + " closes every client");
         }

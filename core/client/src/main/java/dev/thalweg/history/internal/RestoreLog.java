@@ -6,14 +6,13 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.restore.internal.Lineage;
 import dev.thalweg.restore.internal.LinkedParts;
-import dev.thalweg.restore.internal.Restorer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the messages after the point of a restore. If they have been deleted or exceed a limit, the restore goes on
  * without them and says so. Every other failure ends it, and so does the deletion of the point itself.
  */
-final class RestoreLog<X extends Exception> implements Restorer.Log {
+final class RestoreLog<X extends Exception> implements FollowedLog<X> {
     private static final String DELETED = "the operations since the point have been deleted";
 
     private final Replay<X> replay;
@@ -93,11 +92,6 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
     /** Returns the estimated memory of the present state, or a guess if no replica has followed the log up to it. */
     long presentBytes(long guess) {
         return follower == null ? guess : CountedCopy.of(follower).bytes();
-    }
-
-    @Override
-    public boolean isGone(Exception failure) {
-        return failure instanceof HistoryException cause && cause.status() == 410;
     }
 
     private boolean isNamed() throws X, ProtocolException, HistoryException {

@@ -21,6 +21,7 @@ import dev.thalweg.restore.internal.Lineage;
 import dev.thalweg.restore.internal.Omissions;
 import dev.thalweg.restore.internal.RestoreRefused;
 import dev.thalweg.restore.internal.Restorer;
+import dev.thalweg.restore.internal.Revert;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.internal.ChangeRecorder;
 import java.util.ArrayList;
@@ -34,11 +35,11 @@ import java.util.List;
 public final class SimulatedRestore<X extends Exception> {
     private final Replay<X> replay;
     private final Restorer.Request request;
-    private final RestoreLog<X> log;
+    private final FollowedLog<X> log;
     private final int point;
 
     /** @param point the state in which the restore would begin. That may be later than the head of the source */
-    SimulatedRestore(Replay<X> replay, Restorer.Request request, RestoreLog<X> log, int point) {
+    SimulatedRestore(Replay<X> replay, Restorer.Request request, FollowedLog<X> log, int point) {
         this.replay = replay;
         this.request = request;
         this.log = log;
@@ -69,7 +70,10 @@ public final class SimulatedRestore<X extends Exception> {
         }
         JsonObject preview = Omissions.put(JsonObject.builder().put("changes", new JsonArray(described)), omitted)
                 .build();
-        return preview.with("digest", JsonValue.of(Hex.encode(Sha256.digest(Utf8.encode(preview.toJson())))))
+        Revert revert = request.revert();
+        JsonValue digested = revert == null ? preview : RevertAnswer.essence(changes, omitted, revert);
+        return (revert == null ? preview : RevertAnswer.complete(preview, revert))
+                .with("digest", JsonValue.of(Hex.encode(Sha256.digest(Utf8.encode(digested.toJson())))))
                 .with("recalculated",
                         JsonArray.ofStrings(changes.isEmpty() ? List.of() : request.link().recalculated()));
     }

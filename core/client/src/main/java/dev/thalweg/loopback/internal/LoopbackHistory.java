@@ -80,8 +80,9 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
                 yield JsonObject.EMPTY;
             }
             case ERASE -> throw new HistoryException(501, "The in-memory service cannot erase a history");
-            case CHANGES, CHANGES_HTML, RESTORE, PREVIEW_RESTORE -> throw new HistoryException(501,
-                    "This in-memory service does not know the data structures of documents");
+            case CHANGES, CHANGES_HTML, RESTORE, PREVIEW_RESTORE, REVERT, PREVIEW_REVERT ->
+                    throw new HistoryException(501,
+                            "This in-memory service does not know the data structures of documents");
         };
     }
 

@@ -69,17 +69,18 @@ public final class Restorer {
      * @param earlier the state to restore; it is not changed
      * @param parts   the names of the parts to restore, or null for all but comments
      * @param only    the place to restore in the one part, or null for whole parts
+     * @param revert  if it is not null, it makes the edits, and the earlier state has only what they bring back
      */
     public record Request(String documentId, ContainerReplica earlier, Log log, @Nullable List<String> parts,
-            @Nullable Selection only, LinkedParts link, Confirmation confirmation) {
+            @Nullable Selection only, @Nullable Revert revert, LinkedParts link, Confirmation confirmation) {
         /** Creates one for whole parts of a document without a link. */
         public Request(String documentId, ContainerReplica earlier, Log log, @Nullable List<String> parts) {
-            this(documentId, earlier, log, parts, null, LinkedParts.NONE, sequenceNumber -> true);
+            this(documentId, earlier, log, parts, null, null, LinkedParts.NONE, sequenceNumber -> true);
         }
 
         /** Returns the same with another confirmation. */
         public Request confirmedBy(Confirmation other) {
-            return new Request(documentId, earlier, log, parts, only, link, other);
+            return new Request(documentId, earlier, log, parts, only, revert, link, other);
         }
 
         /** Makes its edits in a draft of the present state, and returns what they leave out. */
@@ -100,7 +101,9 @@ public final class Restorer {
         /* Other clients no longer undo the edits that it reverts. The undo of a removal would double an element. */
         private Client announce(Client client) {
             int point = earlier.sequenceNumber();
-            if (only == null) {
+            if (revert != null) {
+                return revert.announce(client);
+            } else if (only == null) {
                 return RestoreClient.of(client, point);
             } else if (only.path().isEmpty() || only.in(earlier.container()) instanceof SharedString) {
                 return RestoreClient.single(client, point, 0);

@@ -65,6 +65,8 @@ final class Structures {
     private final ArrayDeque<Pair> due = new ArrayDeque<>();
     private final Set<Reason> omitted = new LinkedHashSet<>();
     private final List<BooleanSupplier> cancellations = new ArrayList<>();
+    /* Whether the structures behind handles keep their present content, if they still exist. */
+    private boolean onlyRemoved;
 
     private Structures(ContainerReplica earlier, Container present, Lineage lineage, @Nullable SimulatedEdit draft) {
         this.earlier = earlier.container();
@@ -127,7 +129,13 @@ final class Structures {
 
     private void restore(Restorer.Request request) {
         Selection only = request.only();
-        if (only == null) {
+        Revert revert = request.revert();
+        if (revert != null) {
+            onlyRemoved = true;
+            revert.apply(present, request.link(), this::value, omitted::add, draft != null);
+            restoreDue();
+            return;
+        } else if (only == null) {
             restore(request.parts(), request.link());
             return;
         }
@@ -306,7 +314,9 @@ final class Structures {
         if (!handles.containsKey(object)) {
             Handle own = earlier.handle(object);
             String storeId = own.path().substring(1, own.path().length() - object.id().length() - 1);
-            if (!missing(own)) {
+            if (!missing(own) && onlyRemoved) {
+                handles.put(object, own);
+            } else if (!missing(own)) {
                 add(part, object, own);
             } else if (missing(new Handle("/" + storeId))) {
                 store(part, storeId);

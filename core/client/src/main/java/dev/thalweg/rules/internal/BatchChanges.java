@@ -35,6 +35,15 @@ public final class BatchChanges {
      */
     record Need(String part, @Nullable String alternative, @Nullable Sequence text) {}
 
+    /**
+     * Where a change was made.
+     *
+     * @param identity the same object for all places of the structure
+     * @param path     begins in the structure
+     * @param tree     its nodes, if it is a tree whose changes are listed without repetitions
+     */
+    public record Source(SharedObject<?, ?> object, Object identity, List<String> path, @Nullable EditedTree tree) {}
+
     /** The nodes of a part that is a tree, and the places in it of the handles whose structures have changed. */
     static final class Tree {
         EditedTree edited;
@@ -57,6 +66,8 @@ public final class BatchChanges {
     final List<Written> written = new ArrayList<>(1);
     /** By part. */
     final Map<String, Tree> trees = new LinkedHashMap<>(2);
+    /** See {@link Source#tree}. */
+    final Map<Structure, EditedTree> nodes = new LinkedHashMap<>(0);
     /** Whether the batch has an operation other than an allocation of ids. */
     boolean edits;
     /** Whether only the {@linkplain Findings#outermost outermost} changes of trees are added. */
@@ -71,6 +82,12 @@ public final class BatchChanges {
     /** Returns the changes. Their values can be read until the replica applies another message. */
     public List<Change> changes() {
         return Collections.unmodifiableList(changes);
+    }
+
+    /** Returns where one of these changes was made. */
+    public Source source(Change change) {
+        Located own = (Located) change;
+        return new Source(own.structure.object, own.local, own.local.path(), nodes.get(own.structure));
     }
 
     /** Returns some of these changes without the {@link CellKey} of text, which a rule would take for a format. */

@@ -3,6 +3,7 @@ package dev.thalweg.rules.internal;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Resolved;
+import dev.thalweg.container.internal.EditMarks;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.container.internal.replica.ReplicaObserver;
@@ -10,6 +11,7 @@ import dev.thalweg.container.internal.replica.ReplicaOperation;
 import dev.thalweg.container.internal.replica.ReplicaProblem;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonObject;
@@ -214,6 +216,9 @@ public final class ChangeRecorder implements ReplicaObserver {
             }
         }
         grown |= alias != null;
+        if (current.withoutRepetitions && EditMarks.in(operation.envelope()).has(Marks.DERIVED)) {
+            edited.forEach(Structure::derived);
+        }
     }
 
     static @Nullable String alias(ReplicaOperation operation) {
@@ -374,6 +379,9 @@ public final class ChangeRecorder implements ReplicaObserver {
         }
         found.intervalOwners.forEach(owner -> current.require(location.part(), owner));
         boolean outermost = current.withoutRepetitions && structure.object instanceof SharedTree;
+        if (outermost && !location.fresh() && found.tree != null) {
+            current.nodes.put(structure, found.tree);
+        }
         for (Findings.Local change : outermost ? found.outermost() : found.changes) {
             String owner = change.kind() == Change.Kind.INTERVAL ? intervalOwner(change.path().get(0)) : null;
             current.add(structure, owner == null ? location

@@ -82,6 +82,13 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
         return describer instanceof TreeChanges tree ? tree.takeEdited() : null;
     }
 
+    /** Called after an operation that a link has computed. */
+    void derived() {
+        if (describer instanceof TreeChanges tree) {
+            tree.markDerived();
+        }
+    }
+
     @Override
     List<String> identifiers(Object place) {
         return describer == null ? List.of() : describer.identifiers(place);

@@ -39,7 +39,8 @@ public final class Undoable {
                     && each.isConcurrentTo(edit.reverted.sequenceNumber) && edit.reverted.reverted != null) {
                 edit = edit.reverted.reverted;
             }
-            if (each == restore ? each.contested : !each.undone() && (later || each.reverts(edit.sequenceNumber))) {
+            if (each == restore ? each.contested
+                    : !each.undone() && (later && !each.isPartial() || each.reverts(edit.sequenceNumber))) {
                 return true;
             }
             later |= each == restore;

@@ -23,7 +23,11 @@ public enum HistoryRequest {
     /** Edits the document so that it has the content of a point again. */
     RESTORE("POST", "/restore"),
     /** Tells what that would do. */
-    PREVIEW_RESTORE("POST", "/restore/preview");
+    PREVIEW_RESTORE("POST", "/restore/preview"),
+    /** Takes back some changes in the present state. */
+    REVERT("POST", "/revert"),
+    /** Tells what that would do. */
+    PREVIEW_REVERT("POST", "/revert/preview");
 
     /** The argument that is the last segment of a path which ends with a slash. */
     public static final String VERSION = "version";
@@ -52,9 +56,9 @@ public enum HistoryRequest {
         return path;
     }
 
-    /** Returns whether it is a restore or its preview. */
+    /** Returns whether it is a restore, a revert or the preview of one. */
     public boolean restores() {
-        return this == RESTORE || this == PREVIEW_RESTORE;
+        return this == RESTORE || this == PREVIEW_RESTORE || this == REVERT || this == PREVIEW_REVERT;
     }
 
     /** Returns whether a reader may send it. Its arguments are then in the query. */

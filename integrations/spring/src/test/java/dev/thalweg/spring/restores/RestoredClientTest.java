@@ -15,6 +15,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.RestorePreview;
 import dev.thalweg.jvm.RestoreRequest;
+import dev.thalweg.jvm.RevertPreview;
+import dev.thalweg.jvm.RevertRequest;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.StoredEdit;
 import dev.thalweg.jvm.ThalwegClient;
@@ -191,6 +193,50 @@ class RestoredClientTest {
         assertThat(result(ada.restoreRequest(page.id(), beforeNotes).only("notes").send()).omitted()).isEmpty();
         assertThat(client("city, notes, pet_count")).isEqualTo("Wells  2");
         assertThat(result(ada.history(page.id())).periods()).noneMatch(period -> period.restore());
+    }
+
+    private RevertRequest revertOf(StoredEdit edit) {
+        return ada.revertRequest(page.id(), List.of(edit));
+    }
+
+    @Test
+    void aRevertIsWrittenWithHooksAndKeepsLaterChanges() {
+        int point = create();
+        StoredEdit city = edit(form -> form.set("city", TreeContent.of(" Slip ")));
+        StoredEdit removal = edit(form -> form.get("pets").remove(0, 1));
+        StoredEdit addition = edit(form -> form.get("pets").add(pet("Cy")));
+        StoredEdit scan = edit(form -> form.get("scans").add(named("Tooth")));
+        catchUp();
+        int beforeNotes = page.sequenceNumber();
+        save(page, parts -> parts.notes().insertText(0, "Slip"));
+        StoredEdit typing = result(ada.changes(page.id(), beforeNotes, page.sequenceNumber())).getFirst();
+        save(page, parts -> parts.notes().insertText(0, "Later"));
+
+        // What the hook and the database have made of these edits is no later work.
+        for (StoredEdit each : List.of(city, removal, addition, typing)) {
+            assertThat(result(revertOf(each).send()).omitted()).isEmpty();
+        }
+        assertThat(pets()).containsExactly(ARI, "Bo 9 2");
+        assertThat(client("city, notes, pet_count")).isEqualTo("Bath Later 2");
+        assertThat(result(revertOf(scan).send()).omitted()).singleElement().asString()
+                .endsWith("would take data with it that the form lacks");
+
+        StoredEdit count = result(ada.changes(page.id(), point, page.sequenceNumber())).stream()
+                .filter(each -> each.changes().getFirst().path().equals(List.of("petCount"))).toList().getLast();
+        assertThat(result(revertOf(count.only(count.changes().getFirst())).preview()).changes()).isEmpty();
+    }
+
+    @Test
+    void aRevertedRowGoesWithLaterWorkOnlyAfterAPreview() {
+        create();
+        RevertRequest addition = revertOf(edit(form -> form.get("pets").add(pet("Cy"))));
+        sql.update("update animal set chip = 'X1' where client = ? and name = 'Cy'", key);
+        assertThatThrownBy(() -> result(addition.send())).hasMessageContaining("would discard later work");
+        RevertPreview preview = result(addition.preview());
+        assertThat(preview.discarded()).extracting(each -> each.change().path() + " " + each.change().after())
+                .containsExactly("[pets, 2, chip] \"X1\"");
+        result(addition.confirm(preview));
+        assertThat(pets()).containsExactly(ARI, "Bo 9 2");
     }
 
     @Test

@@ -29,6 +29,11 @@ public interface WriteThrough extends BatchCheck {
     @Nullable
     LinkedParts prepareRestore(DocumentKey document);
 
+    /** Returns the places of a document that no user can change, as {@link LinkedParts#recalculated} does. */
+    default List<String> readOnly(DocumentKey document) {
+        return List.of();
+    }
+
     /** Returns whether a client with some scopes copies content from the source. */
     static boolean isRefresh(List<String> scopes) {
         return scopes.contains(REFRESH) && scopes.contains(Scopes.MANAGE);

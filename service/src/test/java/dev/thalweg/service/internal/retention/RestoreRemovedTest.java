@@ -20,6 +20,7 @@ import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.NamedVersion;
+import dev.thalweg.jvm.RevertRequest;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
@@ -57,6 +58,34 @@ class RestoreRemovedTest {
     @Tag("slow")
     void alsoInPostgresql() throws Exception {
         collectAndRestore(new Place.Database(TestDatabase.create()));
+    }
+
+    @Test
+    void aRevertBringsBackWhatWasCollectedAsLongAsTheHistoryHasItsEdit() throws Exception {
+        try (EmbeddedService service = VersionedPlan.at(new Place.Folder(folder)).collectAfter(Duration.ofSeconds(1))
+                .start(); ThalwegClient ada = service.client("ada")) {
+            SharedDocument<Container> trip = join(ada.open("trip", TYPE));
+            Handle photo = join(trip.uploadBlob(PHOTO));
+            trip.edit(container -> fill(container, photo));
+            join(trip.synced());
+            JsonObject filled = trip.read(RestoreRemovedTest::content);
+            Handle notes = trip.read(container -> Handle.read(plan(container).get("notes")));
+            int before = trip.sequenceNumber();
+            trip.edit(container -> plan(container).clear());
+            join(trip.synced());
+            RevertRequest clearing = ada.revertRequest("trip",
+                    join(ada.changes("trip", before, trip.sequenceNumber())));
+            trip.close();
+            await().atMost(Duration.ofMinutes(1)).until(
+                    () -> join(ada.read("trip", TYPE, container -> container.resolve(notes) instanceof Resolved.Missing
+                            && container.resolve(photo) instanceof Resolved.Missing)));
+
+            assertThat(join(clearing.confirm(join(clearing.preview()))).omitted()).isEmpty();
+            assertThat(join(ada.<Container, JsonObject>read("trip", TYPE, RestoreRemovedTest::content)))
+                    .isEqualTo(filled);
+            join(ada.eraseHistory("trip"));
+            assertThatThrownBy(() -> join(clearing.send())).hasMessageContaining("no longer has the edit");
+        }
     }
 
     private static void collectAndRestore(Place place) throws Exception {

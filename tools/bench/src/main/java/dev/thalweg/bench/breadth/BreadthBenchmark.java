@@ -40,7 +40,7 @@ public final class BreadthBenchmark implements Callable<Integer> {
             measureInNode(services);
             for (Feature<?> feature : Stream
                     .of(Structures.all(), RichTextFeatures.all(), Markup.all(), StoredDocuments.all(),
-                            Replication.all(), Routes.all())
+                            Replication.all(), Routes.all(), Reverts.all())
                     .flatMap(List::stream).toList()) {
                 feature.measure(wanted, rounds, services).forEach(this::add);
             }

@@ -50,6 +50,7 @@ final class HistoryBodies {
                     optional("newParent", ref("MoveParent"), "Where a moved node is now."),
                     optional("structure", TEXT, "The URL of the handle of the data structure."),
                     optional("listsContent", BOOLEAN, "True for the content of a structure that has got a new place."),
+                    optional("readOnly", BOOLEAN, "True if a link lets no user change this place."),
                     required("kind", new Choice(List.of("set", "insert", "remove", "move", "format", "interval",
                             "schema", "other")), ""),
                     optional("position", INTEGER, "That of text, or of the first row or column."),
@@ -101,7 +102,23 @@ final class HistoryBodies {
                     required("omissions", ref("RestoreOmission").list(), "One for each of these."),
                     required("digest", TEXT, "Stands for all this."),
                     optional("recalculated", TEXT.list(), "The read-only fields that a link's hooks may change."))),
-            new Definition("RestoreResult", "What a restore has done.", object(
+            new Definition("RevertRequest", "What is taken back.", object(
+                    required("edits", object(required("sequenceNumber", INTEGER, ""),
+                            required("changes", ref("StoredChange").list(), "Only texts need their values.")).list(),
+                            "Stored edits, each with all or some of its changes."),
+                    optional("digest", TEXT, "That of a preview. Without it, no later work is discarded."))),
+            new Definition("LaterChange", "The latest change of one user in one place.", object(
+                    required("sequenceNumber", INTEGER, ""), required("user", ref("HistoryUser"), ""),
+                    required("change", ref("StoredChange"), ""))),
+            new Definition("RevertPreview", "What a revert would do.", object(
+                    required("changes", ref("StoredChange").list(), "They apply to the present state."),
+                    required("omitted", TEXT.list(), "Each thing that would not be taken back."),
+                    required("omissions", ref("RestoreOmission").list(), "One for each of these."),
+                    required("kept", ref("LaterChange").list(), "Those because of which something stays."),
+                    required("discarded", ref("LaterChange").list(), "The later work that would go with a row."),
+                    required("recalculated", TEXT.list(), "As for a restore."),
+                    required("digest", TEXT, "Stands for all this, except positions and indexes."))),
+            new Definition("RestoreResult", "What a restore or a revert has done.", object(
                     required("sequenceNumber", INTEGER, "A point that includes its edit."),
                     required("omitted", TEXT.list(), "Each thing that differs and was not restored."),
                     optional("omissions", ref("RestoreOmission").list(), "One for each of these."),

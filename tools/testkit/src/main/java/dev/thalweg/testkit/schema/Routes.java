@@ -112,6 +112,10 @@ public final class Routes {
                 200, "RestoreResult");
         post("/restore/preview", "Tells what that would change and leave out.", "RestoreRequest", 200,
                 "RestorePreview");
+        post("/revert", "Takes back some changes and keeps all later ones, with one edit of the caller.",
+                "RevertRequest", 200, "RestoreResult");
+        post("/revert/preview", "Tells what that would change, keep and discard.", "RevertRequest", 200,
+                "RevertPreview");
     }
 
     private void management() {

@@ -1,5 +1,6 @@
 package dev.thalweg.dds.tree.internal;
 
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.tree.TreeNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,6 +35,10 @@ public final class EditedTree {
     final Forest forest;
     final EarlierForest earlier;
     final Function<Node, TreeNode> wrap;
+    /** The places that the batch has changed with the mark {@link Marks#DERIVED}. */
+    Set<Place> derived = Set.of();
+    /* The elements that have left their places, by their earlier paths. */
+    private @Nullable Map<List<String>, Node> left;
     /* The nodes that are in the document before and after, and in or below which something has changed. */
     private final Set<Node> edited = new LinkedHashSet<>();
     private final Set<Node> moved = new LinkedHashSet<>();
@@ -83,6 +88,45 @@ public final class EditedTree {
         }
         return before.node == after.node ? edited.contains(after.node)
                 : !Contents.toContent(earlier.copy(before.node)).equals(Contents.toContent(after.node));
+    }
+
+    /** Returns the node that is at the valid path of a change now. */
+    public @Nullable NodeAt at(List<String> path) {
+        Node node = forest.root.node;
+        for (String key : path) {
+            node = node == null ? null : node.isArray() ? node.element(Integer.parseInt(key)) : node.child(key);
+        }
+        return node == null ? null : after(node);
+    }
+
+    /** Returns what the field with such a path had before, or null. */
+    public @Nullable NodeAt replacedAt(List<String> path) {
+        if (path.isEmpty()) {
+            Node root = earlier.nodeIn(forest.root);
+            return root == null ? null : before(root);
+        }
+        NodeAt owner = at(path.subList(0, path.size() - 1));
+        return owner == null ? null : before(owner.node).child(path.get(path.size() - 1));
+    }
+
+    /** Returns the element that had a path and has been removed or moved, or null. */
+    public @Nullable NodeAt leftAt(List<String> path) {
+        if (left == null) {
+            Map<List<String>, Node> all = new HashMap<>();
+            earlier.changed.forEach((place, old) -> {
+                if (old != null && place instanceof Cell && earlier.contains(old)) {
+                    all.put(earlier.path(old), old);
+                }
+            });
+            left = all;
+        }
+        Node node = left.get(path);
+        return node == null ? null : before(node);
+    }
+
+    /** Returns whether a link has computed what the place of a node has now. */
+    public boolean isDerived(NodeAt node) {
+        return !derived.isEmpty() && derived.contains(node.place());
     }
 
     NodeAt before(Node node) {

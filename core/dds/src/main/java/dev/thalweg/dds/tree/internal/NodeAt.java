@@ -55,6 +55,17 @@ public final class NodeAt {
         return child == null ? null : new NodeAt(tree, child, earlier);
     }
 
+    /** Returns the elements, or else the children in the order of their keys. */
+    public List<NodeAt> children() {
+        List<NodeAt> children = new ArrayList<>(0);
+        if (node.value() == null) {
+            for (Node child : earlier ? tree.earlier.children(node).values() : node.children()) {
+                children.add(new NodeAt(tree, child, earlier));
+            }
+        }
+        return children;
+    }
+
     /** Returns the number of children. */
     public int size() {
         return earlier ? tree.earlier.size(node) : node.size();
@@ -86,7 +97,8 @@ public final class NodeAt {
         return all;
     }
 
-    private @Nullable Place place() {
+    @Nullable
+    Place place() {
         return earlier ? tree.earlier.placeOf(node) : node.place;
     }
 }

@@ -55,6 +55,7 @@ public final class TreeChanges implements Describer {
     private Map<Place, @Nullable Node> journal = new LinkedHashMap<>();
     private StoredSchema schema;
     private @Nullable EditedTree finished;
+    private Set<Place> derived = Set.of();
 
     TreeChanges(TreeKernel kernel, Forest forest, Function<Node, TreeNode> wrap, SharedObject<?, ?> tree,
             ChangeSink sink) {
@@ -80,6 +81,13 @@ public final class TreeChanges implements Describer {
         return edited;
     }
 
+    /** Notes that a link has computed all that the batch has changed so far. Such operations come first. */
+    public void markDerived() {
+        kernel.settle();
+        // The journal of the forest ends only with the message.
+        derived = forest.journal == null ? Set.of() : new HashSet<>(forest.journal.keySet());
+    }
+
     /** Returns the nodes of the whole tree, as if one edit had added them. */
     public EditedTree whole() {
         Map<Place, @Nullable Node> empty = new LinkedHashMap<>();
@@ -100,6 +108,8 @@ public final class TreeChanges implements Describer {
         EarlierForest earlier = new EarlierForest(forest, journal);
         EditedTree tree = new EditedTree(forest, earlier, wrap);
         finished = tree;
+        tree.derived = derived;
+        derived = Set.of();
         journal = new LinkedHashMap<>();
         schemaChange();
         List<Found> taken = new ArrayList<>();

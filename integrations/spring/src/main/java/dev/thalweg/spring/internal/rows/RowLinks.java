@@ -278,6 +278,12 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         }
 
         @Override
+        public List<String> readOnly(DocumentKey document) {
+            RunningLink link = linkOf(document.documentId());
+            return link == null ? List.of() : link.readOnly();
+        }
+
+        @Override
         public Decision check(Submission submission) {
             RunningLink link = linkOf(submission.document().documentId());
             if (link == null) {

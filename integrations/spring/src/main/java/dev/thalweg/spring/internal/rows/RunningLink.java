@@ -159,6 +159,10 @@ public final class RunningLink implements LinkDefinition.Running {
         return new LinkRestore(tree, tables, polls.formWithMarkup(document));
     }
 
+    List<String> readOnly() {
+        return LinkRestore.readOnly(tables.root, tree.part + ".").toList();
+    }
+
     @Override
     public boolean removeUnlinked(@Nullable String tenantId, String documentId, List<String> names) {
         return refresher.removeUnlinked(polls.form(document(tenantId, documentId)), names);

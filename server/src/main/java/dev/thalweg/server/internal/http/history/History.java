@@ -5,6 +5,7 @@ import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.history.internal.Periods;
 import dev.thalweg.history.internal.Points;
 import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.RevertLog;
 import dev.thalweg.history.internal.TextChanges;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
@@ -34,6 +35,7 @@ import dev.thalweg.server.storage.internal.StoredLock;
 import java.io.IOException;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
@@ -108,7 +110,8 @@ public final class History {
         try {
             return switch (request) {
                 case PERIODS -> Periods.answer(source, scanned.of(key), arguments);
-                case CHANGES -> loading(key, source, load -> replay.changes(arguments));
+                case CHANGES ->
+                        ReadOnlyChanges.mark(loading(key, source, load -> replay.changes(arguments)), readOnly(key));
                 case CHANGES_HTML ->
                         html(loading(key, source, load -> TextChanges.read(replay, arguments)));
                 case POINT -> Points.answer(source, arguments);
@@ -130,6 +133,10 @@ public final class History {
                         loading(key, source, load -> replay.restore(arguments, link)));
                 case PREVIEW_RESTORE -> loading(key, source, load -> replay.preview(arguments, link))
                         .answer(scopesOfEdit(key, caller));
+                case REVERT -> restores.answer(caller,
+                        loading(key, source, load -> new RevertLog<>(replay, arguments, link).request()));
+                case PREVIEW_REVERT -> loading(key, source, load -> new RevertLog<>(replay, arguments, link).preview())
+                        .answer(scopesOfEdit(key, caller));
             };
         } catch (HistoryException e) {
             throw refusal(e.failure());
@@ -143,6 +150,11 @@ public final class History {
             throw new Refusal(503, "The link of this document has not started yet", RETRY_SECONDS);
         }
         return link;
+    }
+
+    private Set<String> readOnly(DocumentKey key) {
+        WriteThrough step = replicas.writeThroughOf(key);
+        return step == null ? Set.of() : Set.copyOf(step.readOnly(key));
     }
 
     private List<String> scopesOfEdit(DocumentKey key, TokenClaims caller) throws StoreException, ProtocolException {

@@ -53,7 +53,8 @@ public final class AuditLog {
             case ERASE -> "erase";
             case DELETE_VERSION -> "delete version";
             case RENAME_VERSION -> "rename version";
-            case PERIODS, CHANGES, CHANGES_HTML, POINT, VERSIONS, SAVE_VERSION, RESTORE, PREVIEW_RESTORE -> null;
+            case PERIODS, CHANGES, CHANGES_HTML, POINT, VERSIONS, SAVE_VERSION, RESTORE, PREVIEW_RESTORE, REVERT,
+                    PREVIEW_REVERT -> null;
         };
     }
 

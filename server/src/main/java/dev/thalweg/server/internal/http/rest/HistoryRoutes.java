@@ -36,7 +36,7 @@ public final class HistoryRoutes {
             case PERIODS, CHANGES, CHANGES_HTML, POINT, VERSIONS -> Permission.DOCUMENT_READER;
             case SAVE_VERSION -> Permission.DOCUMENT_WRITER;
             case RENAME_VERSION, DELETE_VERSION, ERASE -> Permission.MANAGING_TOKEN;
-            case RESTORE, PREVIEW_RESTORE -> Permission.DOCUMENT_EDITOR;
+            case RESTORE, PREVIEW_RESTORE, REVERT, PREVIEW_REVERT -> Permission.DOCUMENT_EDITOR;
         };
     }
 

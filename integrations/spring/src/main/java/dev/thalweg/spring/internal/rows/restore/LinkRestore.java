@@ -48,6 +48,8 @@ public final class LinkRestore implements LinkedParts {
     private final OpenForm form;
     private @Nullable RefreshesSince refreshes;
     private @Nullable Plan plan;
+    /* The state that a revert restores is a draft of the present one, but its content returns from this point. */
+    private int followedFrom = Integer.MAX_VALUE;
     /* Counts the states that are loaded for the rows which return. */
     private RestoreMemory.Item pastStates = RestoreMemory.unlimited().item();
 
@@ -68,7 +70,8 @@ public final class LinkRestore implements LinkedParts {
         return readOnly(table, tree.part + ".").toList();
     }
 
-    private static Stream<String> readOnly(Table rows, String prefix) {
+    /** Returns the read-only places of some rows, whose fields begin with a prefix. */
+    public static Stream<String> readOnly(Table rows, String prefix) {
         return Stream.concat(
                 rows.columns.stream().filter(column -> !column.updatable && !column.isKey)
                         .map(column -> column.text != null ? column.text.name() : prefix + column.field),
@@ -78,6 +81,7 @@ public final class LinkRestore implements LinkedParts {
 
     @Override
     public void follow(ContainerReplica follower) {
+        followedFrom = follower.sequenceNumber();
         refreshes = new RefreshesSince(follower.container(), table, tree.part);
         follower.observe(refreshes);
     }
@@ -125,7 +129,8 @@ public final class LinkRestore implements LinkedParts {
         }
         // Nothing records which markup other code or an earlier release has removed.
         boolean isRecorded = onlyByUsers && LinkMarks.exist(earlier);
-        return form.texts().forgotten(text, export, stored.text(text)).hasAfter(earlier.sequenceNumber())
+        return form.texts().forgotten(text, export, stored.text(text))
+                .hasAfter(Math.min(followedFrom, earlier.sequenceNumber()))
                 || (!isRecorded && (LinkMarks.hadHiddenMarkup(earlier, text.name())
                         || HtmlText.hidesMarkup(stored.text(text), export)));
     }
