@@ -5,6 +5,7 @@ import { Extension } from "@tiptap/core";
 import { DOMSerializer, type DOMOutputSpec } from "prosemirror-model";
 import { Plugin } from "prosemirror-state";
 import type { MarkViewConstructor, NodeViewConstructor } from "prosemirror-view";
+import { setSource } from "../images/display.js";
 import { contrast, painted, READABLE, toCss, WHITE, withContrast, type Color } from "./contrast.js";
 
 /* The default colours of base.css. A light page shows colours as they will be published, unless they cannot be read. */
@@ -92,10 +93,19 @@ const listView: NodeViewConstructor = (node) => {
     return view;
 };
 
+const imageView: NodeViewConstructor = (node) => {
+    const [tag, { src, ...attributes }] = node.type.spec.toDOM!(node) as [string, Record<string, unknown>];
+    const view = render([tag, attributes]);
+    if (typeof src === "string") {
+        setSource(view.dom, src);
+    }
+    return view;
+};
+
 export const ReadableDisplay = Extension.create({
     name: "thalwegDisplay",
     addProseMirrorPlugins() {
         const colored = coloredView();
-        return [new Plugin({ props: { markViews: { textStyle: colored, highlight: colored }, nodeViews: { orderedList: listView } } })];
+        return [new Plugin({ props: { markViews: { textStyle: colored, highlight: colored }, nodeViews: { orderedList: listView, image: imageView } } })];
     },
 });

@@ -10,8 +10,16 @@ const PLACEHOLDER = "data:image/svg+xml,"
 export const isAttachment = (source: string) => /^\/_blobs\/[\w-]+$/.test(source);
 export const handleOf = (path: string) => ({ type: "__fluid_handle__", url: path }) as Handle;
 
-/* The paths of elements that a display has left. As their `src`, they would be requested from the page's server. */
+/* The paths of elements that no display has. As their `src`, they would be requested from the page's server. */
 const left = new WeakMap<Element, string>();
+
+/** Sets the `src` of an element before a display gets it. WebKit would request a path at once. */
+export function setSource(element: Element, source: string): void {
+    if (isAttachment(source)) {
+        left.set(element, source);
+    }
+    element.setAttribute("src", isAttachment(source) ? PLACEHOLDER : source);
+}
 
 /** An attachment that at least one element shows. */
 interface Picture {
