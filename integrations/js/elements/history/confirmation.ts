@@ -53,30 +53,25 @@ export function confirmation(question: string, target: Target, host: Host, close
     const confirm = button(texts.historyConfirm, () => void run(shown ? restore : preview), "primary");
     const card = h("div", "card", { "role": "group", "aria-label": question },
         h("div", "", { dir: "auto" }, question), note, failure, h("div", "actions", {}, cancel, confirm));
-    /* What the user has seen. It has no digest if the service has no previews. */
-    let shown: Partial<RestorePreview> | undefined;
+    /* What the user has seen. */
+    let shown: RestorePreview | undefined;
 
     async function preview(): Promise<void> {
         shown = undefined;
         list.remove();
         setText(note, texts.loading);
-        const result = await host.preview(target)
-            .catch((error: Partial<ThalwegError>) => (error.status === 404 ? undefined : Promise.reject(error)))
-            .finally(() => setText(note, ""));
-        const authors = result && !target.edits ? await authorsOf(result, target, host) : "";
-        shown = result ?? {};
-        if (result) {
-            const names = host.names();
-            const remarks = target.edits ? laterWorkOf(result as RevertPreview, names) : [authors];
-            setChildren(list, [...itemsOf(result, names, describe), ...remarks.map((each) => !!each && h("div", "muted", { dir: "auto" }, each))]);
-            setText(note, forecastOf(result, names));
-            note.before(list.hasChildNodes() ? list : "");
-        }
+        const result = await host.preview(target).finally(() => setText(note, ""));
+        const names = host.names();
+        const remarks = target.edits ? laterWorkOf(result as RevertPreview, names) : [await authorsOf(result, target, host)];
+        shown = result;
+        setChildren(list, [...itemsOf(result, names, describe), ...remarks.map((each) => !!each && h("div", "muted", { dir: "auto" }, each))]);
+        setText(note, forecastOf(result, names));
+        note.before(list.hasChildNodes() ? list : "");
     }
 
     async function restore(): Promise<void> {
         await host.restore(target, shown!.digest).catch(async (error: Partial<ThalwegError>) => {
-            if (error.status !== 409 || !shown!.digest) {
+            if (error.status !== 409) {
                 throw error;
             }
             await preview();

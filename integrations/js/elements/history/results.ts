@@ -6,9 +6,6 @@ import type { Messages } from "../messages/index.js";
 import { linkReason, reasonKeyOf } from "../reasons.js";
 import type { Names } from "./names.js";
 
-/* The preview of a revert names these omissions with their authors. */
-const LATER = "historyLater";
-
 /** Returns what a user reads about a failed request, and logs what a developer needs. */
 export function failureOf(error: unknown, texts: Messages): string {
     console.warn("Thalweg:", error);
@@ -50,7 +47,8 @@ function omittedIn({ omissions = [] }: RestoreResult | RestorePreview, names: Na
             lost.add(`${title || names.texts.valueEntry} (${name})`);
         } else if (key === "historyNotReturned") {
             lost.add(title ? names.texts.valueField(names.label(part, field!.split(".")), title) : name);
-        } else if (key !== LATER) {
+        } else if (key !== "historyLater") {
+            // The preview of a revert names those with their authors.
             inexact.add(name);
         }
     });
@@ -84,7 +82,7 @@ export function resultOf(result: RestoreResult, names: Names, single: boolean): 
     result.omitted.filter((_, i) => result.omissions?.[i]?.key !== "historyCommentsStay")
         .forEach((line) => console.warn(`Thalweg: not restored: ${line}`));
     return [
-        result.unchanged ? texts.historyNotRestored : kept || lost || result.omissions?.some(({ key }) => key === LATER) ? partial : whole,
+        result.unchanged ? texts.historyNotRestored : kept || lost || single && result.omitted.length > 0 ? partial : whole,
         kept && texts.historyKept(kept),
         lost && texts.historyLost(lost),
         comments && texts.historyCommentsStay,

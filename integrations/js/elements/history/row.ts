@@ -139,9 +139,8 @@ export class Row {
         this.#items = new Map(this.#steps.slice(0, count).map(({ user, point, text, revert }, i, steps) => {
             // The button of the row restores its last step.
             const restorable = mayRestore && !this.host.timeline.node && i > 0 && point !== steps[i - 1]!.point;
-            const first = revert?.[0]!.changes[0];
-            const revertible = mayRestore && first !== undefined && this.host.mayRestore(first.part);
-            const key = JSON.stringify([point, text, restorable, revertible, first?.path, first?.position]);
+            const revertible = mayRestore && revert !== undefined && this.host.mayRestore(revert[0]!.changes[0]!.part);
+            const key = JSON.stringify([point, text, restorable, revertible, revert?.[0]!.changes[0]!.path]);
             const action = (shape: string, label: string, target: Target) => {
                 const origin: HTMLElement = iconButton(shape, label, () => this.#ask(target, origin));
                 return origin;

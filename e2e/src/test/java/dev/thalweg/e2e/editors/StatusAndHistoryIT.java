@@ -469,9 +469,9 @@ class StatusAndHistoryIT extends OrderForms {
                 .getByLabel("Take back this change").click();
 
         ask.accept("set Spending limit to 1");
-        assertThat(card).containsText("Ada has changed Spending limit since. That change stays.");
+        assertThat(card).containsText("The later change by Ada in Spending limit stays.");
         ask.accept("added “file”");
-        assertThat(card).containsText("This also removes later work by " + BOB + " in Quantity of “file”: 7.");
+        assertThat(card).containsText("The later change by " + BOB + " in Quantity of “file” (7) will be lost.");
         button("Restore").click();
         page.waitForCondition(() -> (Boolean) page.evaluate("bob.order.lines.length === 1"));
         assertThat(steps.first()).containsText("removed “file”");
