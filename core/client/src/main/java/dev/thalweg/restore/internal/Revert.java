@@ -87,8 +87,7 @@ public final class Revert {
      * @throws RestoreRefused if it lacks a chosen change
      */
     public void follow(Work.Edit edit, BatchChanges batch) {
-        IdentityHashMap<Object, List<List<String>>> found =
-                chosen.find(edit.sequenceNumber(), batch, follower);
+        IdentityHashMap<Object, List<List<String>>> found = chosen.find(edit.sequenceNumber(), batch, follower);
         Map<SharedObject<?, ?>, List<Made>> changes = new HashMap<>();
         // A structure with several places has its changes once for each.
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -193,7 +193,8 @@ final class TreeRevert implements StructureRevert {
 
         /* An object or an array that a change has created stays for the later work in it. Only its own content goes. */
         private void decideRemoval(Step step) {
-            TreeNode node = step.target instanceof Field field ? value(field, tree) : find(subjectOf(step.target), tree);
+            TreeNode node = step.target instanceof Field field ? value(field, tree)
+                    : find(subjectOf(step.target), tree);
             if (node == null) {
                 return;
             } else if (step.target instanceof Presence presence) {
