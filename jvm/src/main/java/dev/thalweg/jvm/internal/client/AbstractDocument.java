@@ -34,10 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** What service documents and local-first documents share: their listeners, and the report of lost edits. */
 public abstract class AbstractDocument<T> extends AbstractShared<T> implements SharedDocument<T> {
     private final String id;
-    private final List<UnsentEdit> unsent = new ArrayList<>();
-    private @Nullable Consumer<? super UnsentEdit> unsentListener;
-    private final List<UnsentWork<T>> work = new ArrayList<>();
-    private @Nullable Consumer<? super UnsentWork<T>> workListener;
+    private final UnsentListeners<T> unsent = new UnsentListeners<>();
     private final List<Failure> storeFailures = new ArrayList<>();
     private @Nullable Consumer<? super ServiceException> storeListener;
     private @Nullable Consumer<? super T> lostListener;
@@ -421,7 +418,7 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
     @Override
     public final void onUnsentEdit(Consumer<? super UnsentEdit> listener) {
         this.<@Nullable Void>inspect(() -> {
-            unsentListener = listener;
+            unsent.ofEdits = listener;
             deliverUnsent();
             receiveStoredEdits(listener);
             return null;
@@ -431,7 +428,7 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
     @Override
     public final void onUnsentWork(Consumer<? super UnsentWork<T>> listener) {
         this.<@Nullable Void>inspect(() -> {
-            workListener = listener;
+            unsent.ofWork = listener;
             deliverUnsent();
             receiveStoredWork(listener);
             return null;
@@ -497,25 +494,18 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
     }
 
     /** Reports edits and the value in which they were made now, or when there is a listener. */
-    final void reportUnsent(T previous, List<UnsentEdit> edits) {
+    final void reportUnsent(T previous, List<UnsentEdit> edits, SubmittedEdits submitted) {
         if (edits.isEmpty()) {
             return;
         }
-        unsent.addAll(edits);
-        work.add(new UnsentWork<>(previous, edits));
-        if (unsentListener != null || workListener != null) {
+        if (unsent.add(previous, edits)) {
             deliverUnsent();
         } else if (!isDraft()) {
             // The path / stands for edits that were saved.
-            unsentUntold |= edits.stream().anyMatch(edit -> !edit.path().equals("/") && !isReported(edit));
+            unsentUntold |= edits.stream().anyMatch(edit -> !edit.path().equals("/") && !submitted.isReported(edit));
             SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
                     "{0} edits of {1} could not be sent; call onUnsentEdit to receive them", edits.size(), name());
         }
-    }
-
-    /** Returns whether a caller of {@link #submit} learns that an edit is not saved. */
-    boolean isReported(UnsentEdit edit) {
-        return false;
     }
 
     private void deliverUnsent() {
@@ -523,17 +513,7 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
             unsentUntold = false;
             lossTold();
         }
-        List<UnsentWork<T>> values = List.copyOf(work);
-        work.clear();
-        if (workListener != null) {
-            values.forEach(workListener);
-        }
-        Consumer<? super UnsentEdit> listener = unsentListener;
-        if (listener != null) {
-            List<UnsentEdit> due = List.copyOf(unsent);
-            unsent.clear();
-            due.forEach(listener);
-        }
+        unsent.deliver();
     }
 
     /** Passes the work in the store that cannot be sent to a listener, now and later. */

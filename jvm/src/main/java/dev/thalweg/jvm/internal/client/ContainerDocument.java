@@ -103,7 +103,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
         Subscription unusedRefusals = opened.onEditRefused(edit -> {
             if (stored == null && opened == container) {
                 refusals++;
-                reportUnsent(value(), List.of(edit));
+                reportUnsent(value(), List.of(edit), submitted);
             }
         });
         Subscription unusedRejections = opened.onRejectedEdit(whole -> {
@@ -171,7 +171,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
                 container.dispose();
             }
             if (stored == null) {
-                reportUnsent(previous, unsent);
+                reportUnsent(previous, unsent, submitted);
             }
             if (lost) {
                 reportLost(previous);
@@ -283,12 +283,8 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
     /* A container that is closed already has reported them. */
     @Override
     boolean hasUnreportedEdits() {
-        return !container.disposed() && !container.unsentEdits().stream().skip(refusals).allMatch(this::isReported);
-    }
-
-    @Override
-    boolean isReported(UnsentEdit edit) {
-        return submitted.isReported(edit);
+        return !container.disposed()
+                && !container.unsentEdits().stream().skip(refusals).allMatch(submitted::isReported);
     }
 
     @Override
