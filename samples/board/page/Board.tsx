@@ -5,11 +5,12 @@ import { SharedString, Tree } from "thalweg/app";
 import { useDocument, usePresence, useStructure, useTree, useValue } from "thalweg/react";
 import { useSuggestions } from "thalweg/suggestions/react";
 import { storeOf, type BoardInfo, type User } from "./api";
+import { ArchiveDialog } from "./Archive";
 import { CardDialog, Picture } from "./Card";
 import { HistoryDialog } from "./History";
 import { Avatar, Form, Title } from "./parts";
-import { findCard, type BoardDocument } from "./document";
-import { configurations, schema, type Board, type Card, type Column } from "./schema";
+import { openCard, type BoardDocument } from "./document";
+import { Card, Column, configurations, schema, type Board } from "./schema";
 import { ShareDialog } from "./Share";
 
 const LIMITS = Array.from({ length: 20 }, (_, index) => index + 1);
@@ -20,7 +21,7 @@ export function BoardPage({ user, info, cardId, refresh }: PageProps) {
     const doc = useDocument(info.id, schema, { store: storeOf(user), undoAll: true });
     const board = useTree(doc.initialObjects.board, configurations.board);
     const columns = useValue(board.columns);
-    const card = useValue(board, () => cardId ? findCard(board, cardId) : undefined);
+    const card = useValue(board, () => cardId ? Tree.find(board, cardId, Card) : undefined);
     const readOnly = useValue(doc, () => doc.disposed || !doc.canEdit("board"));
     const closed = useValue(doc, () => doc.disposed);
     // The login may have expired, or the owner has withdrawn the access.
@@ -35,8 +36,7 @@ export function BoardPage({ user, info, cardId, refresh }: PageProps) {
                 <main className="board" ref={list.innerRef} {...list.droppableProps}>
                     {columns.map((column, index) => <ColumnView key={column.id} {...{ doc, column, index, readOnly }}
                         isOwner={info.role === "OWNER"}
-                        visitors={(id) => others.filter(({ value }) => value === id).map(({ name }) => name).join(" ")}
-                        remove={() => board.columns.removeAt(Tree.key(column) as number)} />)}
+                        visitors={(id) => others.filter(({ value }) => value === id).map(({ name }) => name).join(" ")} />)}
                     {list.placeholder}
                     {!readOnly && <Form action={({ title }) => board.columns.insertAtEnd({ title, cards: [] })}>
                         <input name="title" required maxLength={200} aria-label="New column" placeholder="+ Add a column" />
@@ -44,15 +44,14 @@ export function BoardPage({ user, info, cardId, refresh }: PageProps) {
                 </main>}
             </Droppable>
         </DragDropContext>
-        {card && <CardDialog key={card.id} {...{ doc, card, readOnly }} name={user.name}
-            onClose={() => (location.hash = `#/${info.id}`)} />}
+        {card && <CardDialog key={card.id} {...{ doc, card, readOnly }} />}
     </>;
 }
 
 /** Moves a column or card. A move keeps the node, so that the concurrent edits of others reach it. */
 function move(board: Board, { type, draggableId, destination }: DropResult) {
-    const node = type === "column" ? board.columns.find(({ id }) => id === draggableId) : findCard(board, draggableId);
-    const target = type === "column" ? board.columns : board.columns.find(({ id }) => id === destination?.droppableId)?.cards;
+    const node = Tree.find(board, draggableId);
+    const target = type === "column" ? board.columns : destination && Tree.find(board, destination.droppableId, Column)?.cards;
     // Others may have removed something during the drag.
     if (!destination || !node || !target) return;
     const [source, from] = [Tree.parent(node) as typeof target, Tree.key(node) as number];
@@ -63,7 +62,7 @@ function move(board: Board, { type, draggableId, destination }: DropResult) {
 
 function Header({ doc, info }: { doc: BoardDocument; info: BoardInfo }) {
     const [canUndo, canRedo] = useValue(doc, () => [doc.canUndo && !doc.readOnly, doc.canRedo && !doc.readOnly]);
-    const [dialog, setDialog] = useState<"history" | "share">();
+    const [dialog, setDialog] = useState<"history" | "archive" | "share">();
     useEffect(() => {
         const shortcut = (event: KeyboardEvent) => {
             // Fields have their own undo, and the editor of a description calls that of the document.
@@ -77,23 +76,26 @@ function Header({ doc, info }: { doc: BoardDocument; info: BoardInfo }) {
         <a className="button" href="#/" aria-label="All boards">←</a>
         <h1>{info.title}</h1>
         <thalweg-people container={doc} />
+        <thalweg-inbox />
         <thalweg-status container={doc} />
         <nav>
             <button disabled={!canUndo} onClick={() => doc.undo()}>Undo</button>
             <button disabled={!canRedo} onClick={() => doc.redo()}>Redo</button>
             <button onClick={() => setDialog("history")}>History</button>
+            <button onClick={() => setDialog("archive")}>Archive</button>
             <a className="button" href={`/api/boards/${info.id}/export`} download={`${info.title}.zip`}>Export</a>
             {info.role === "OWNER" && <button className="primary" onClick={() => setDialog("share")}>Share</button>}
         </nav>
         {dialog === "history" && <HistoryDialog doc={doc} onClose={() => setDialog(undefined)} />}
+        {dialog === "archive" && <ArchiveDialog board={info} onClose={() => setDialog(undefined)} />}
         {dialog === "share" && <ShareDialog board={info} onClose={() => setDialog(undefined)} />}
     </header>;
 }
 
 interface Item { doc: BoardDocument; index: number; readOnly: boolean }
-interface ColumnProps extends Item { column: Column; isOwner: boolean; visitors: (card: string) => string; remove: () => void }
+interface ColumnProps extends Item { column: Column; isOwner: boolean; visitors: (card: string) => string }
 
-function ColumnView({ doc, column, index, readOnly, isOwner, visitors, remove }: ColumnProps) {
+function ColumnView({ doc, column, index, readOnly, isOwner, visitors }: ColumnProps) {
     const title = useValue(column, () => column.title);
     const cards = useValue(column.cards);
     const { limits } = doc.initialObjects;
@@ -113,7 +115,7 @@ function ColumnView({ doc, column, index, readOnly, isOwner, visitors, remove }:
                     <option value="">∞</option>
                     {LIMITS.map((number) => <option key={number}>{number}</option>)}
                 </select>}
-                {!readOnly && !cards.length && <button aria-label={`Delete ${title}`} onClick={remove}>×</button>}
+                {!readOnly && !cards.length && <button aria-label={`Delete ${title}`} onClick={() => Tree.remove(column)}>×</button>}
             </div>
             <Droppable droppableId={column.id} type="card">{(list) =>
                 <div className="cards" ref={list.innerRef} {...list.droppableProps}>
@@ -130,11 +132,12 @@ function ColumnView({ doc, column, index, readOnly, isOwner, visitors, remove }:
     </Draggable>;
 }
 
-/** Renders only when its own title, images, position or visitors change. */
+/** Renders only when its own fields, position or visitors change. */
 const CardView = memo(({ doc, card, index, readOnly, visitors }: Item & { card: Card; visitors: string }) => {
-    const { title, images } = useValue(card, () => ({ title: card.title, images: [...card.images] }));
+    const { title, images, assignee, finished } = useValue(card, () =>
+        ({ title: card.title, images: [...card.images], assignee: card.assignee, finished: card.finished }));
     const text = useStructure(doc, card.description, SharedString);
-    const open = () => (location.hash = `#/${doc.id}/${card.id}`);
+    const open = () => openCard(doc, card.id);
     function onKeyDown(event: KeyEvent) {
         // During a drag, the key is already handled. Without preventDefault, it would press a button of the dialog.
         if (event.key !== "Enter" || event.defaultPrevented) return;
@@ -147,6 +150,8 @@ const CardView = memo(({ doc, card, index, readOnly, visitors }: Item & { card: 
             {/* The store keeps the images that were shown, so all of them are available offline. */}
             <div className="covers">{images.map((handle, at) => <Picture key={at} {...{ doc, handle }} alt="" />)}</div>
             <p>{title}</p>
+            {assignee && <small className="badge assignee">For {assignee}</small>}
+            {finished && <small className="badge finished">Finished</small>}
             {text && <OpenThreads doc={doc} text={text} />}
             {text && <PendingSuggestions doc={doc} text={text} />}
             {visitors && [...new Set(visitors.split(" "))].map((name) => <Avatar key={name} name={name} />)}
@@ -160,6 +165,6 @@ function OpenThreads({ doc, text }: { doc: BoardDocument; text: SharedString }) 
 }
 
 function PendingSuggestions({ doc, text }: { doc: BoardDocument; text: SharedString }) {
-    const count = useSuggestions({ container: doc, text, part: "board" }).list.length;
+    const count = useSuggestions({ container: doc, text }).list.length;
     return count > 0 && <small className="badge suggested">{count} {count === 1 ? "suggestion" : "suggestions"}</small>;
 }

@@ -1,106 +1,92 @@
-import Image from "@tiptap/extension-image";
-import { EditorContent, useEditor } from "@tiptap/react";
-import StarterKit from "@tiptap/starter-kit";
-import { useEffect, useRef, useState, type ReactNode } from "react";
-import { useComments } from "thalweg/comments/react";
-import { CommentHighlights } from "thalweg/comments/tiptap";
-import { SharedString, Tree, type Handle } from "thalweg/app";
+import { useEffect, useState } from "react";
+import { Tree, type Handle } from "thalweg/app";
+import { Comments } from "thalweg/comments";
 import { colorOf } from "thalweg/elements";
 import { cleanImage } from "thalweg/images";
-import { AttachedImages } from "thalweg/images/tiptap";
-import { useBlobUrl, useStructure, useValue } from "thalweg/react";
-import { useSuggestions } from "thalweg/suggestions/react";
-import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
-import { Collaboration } from "thalweg/tiptap";
+import { useBlobUrl, useClient, useValue } from "thalweg/react";
+import { Suggestions } from "thalweg/suggestions";
 import { api } from "./api";
 import { Dialog, Form, Title } from "./parts";
-import type { BoardDocument } from "./document";
-import type { Card, Column } from "./schema";
+import { openCard, type BoardDocument } from "./document";
+import type { Card } from "./schema";
 
-const MAX_IMAGE_BYTES = 5_000_000;
-/* Readers of a board must not learn where a photo was taken. */
-const prepare = (file: Blob) => cleanImage(file, { maxSide: 2560 });
+const IMAGES = { maxBytes: 5_000_000, maxSide: 2560 };
 
-interface Props { doc: BoardDocument; name: string; readOnly: boolean }
+/** Returns the rule that gives the suggestions of a user the colour of their avatar. */
+const colorsOf = (name: string) => `[data-author="${CSS.escape(name)}"] {
+    --thalweg-insertion: ${colorOf(name)}; --thalweg-deletion: ${colorOf(name)}; --thalweg-format: ${colorOf(name)} }`;
 
-export function CardDialog({ doc, card, name, readOnly, onClose }: Props & { card: Card; onClose: () => void }) {
-    const description = useStructure(doc, card.description, SharedString);
-    const images = useValue(card.images);
+interface Props { doc: BoardDocument; card: Card }
+
+export function CardDialog({ doc, card, readOnly }: Props & { readOnly: boolean }) {
+    const { images, assignee, finished } = useValue(card, () =>
+        ({ images: [...card.images], assignee: card.assignee, finished: card.finished }));
+    const members = useMembers(doc);
+    // Without members, as when offline, the picker for mentions offers the authors of comments.
+    const users = members && ((query: string) =>
+        members.filter((name) => name.startsWith(query.toLowerCase())).map((name) => ({ id: name, name })));
     async function attach({ image }: Record<string, unknown>) {
         const chosen = image as File;
-        const file = await prepare(chosen)
+        // Readers of a board must not learn where a photo was taken.
+        const file = await cleanImage(chosen, { maxSide: IMAGES.maxSide })
             .catch(() => Promise.reject(new Error(`${chosen.name} is not an image that this browser can show.`)));
-        if (file.size > MAX_IMAGE_BYTES) throw new Error(`${chosen.name} is larger than ${MAX_IMAGE_BYTES / 1e6} MB.`);
+        if (file.size > IMAGES.maxBytes) throw new Error(`${chosen.name} is larger than ${IMAGES.maxBytes / 1e6} MB.`);
         card.images.insertAtEnd(await doc.uploadBlob(new Uint8Array(await file.arrayBuffer())));
     }
+    const duplicate = () => openCard(doc, doc.edit(() =>
+        Object.assign(Tree.copy(card), { title: `${card.title} (copy)`, assignee: undefined, finished: undefined }).id));
     function remove() {
-        onClose();
-        (Tree.parent(card) as Column["cards"]).removeAt(Tree.key(card) as number);
+        openCard(doc);
+        Tree.remove(card);
     }
-    return <Dialog label="Card" wide onClose={onClose}>
+    return <Dialog label="Card" wide onClose={() => openCard(doc)}>
         <Title node={card} label="Card title" readOnly={readOnly} />
-        {description && <Description text={description} {...{ doc, name }}>
-            <div className="images">{images.map((handle, index) => <figure key={`${index} ${handle.url}`}>
-                <Picture doc={doc} handle={handle} alt={`Image ${index + 1}`} />
-                {!readOnly && <button aria-label={`Remove image ${index + 1}`} onClick={() => card.images.removeAt(index)}>×</button>}
-            </figure>)}</div>
-            {!readOnly && <footer>
-                <Form action={attach}><label className="button">Attach an image
-                    <input name="image" type="file" accept="image/*"
-                        onChange={({ target }) => target.files?.length && target.form?.requestSubmit()} />
-                </label></Form>
-                <button className="danger" onClick={remove}>Delete card</button>
-            </footer>}
-        </Description>}
+        <fieldset disabled={readOnly}>
+            <label>Assignee <select value={assignee ?? ""} onChange={({ target }) => (card.assignee = target.value || undefined)}>
+                {[...new Set(["", ...(members ?? []), assignee ?? ""])].map((name) => <option key={name} value={name}>{name || "Nobody"}</option>)}
+            </select></label>
+            <label><input type="checkbox" checked={!!finished}
+                onChange={({ target }) => (card.finished = target.checked ? new Date().toISOString() : undefined)} /> Finished</label>
+        </fieldset>
+        <style>{members?.map(colorsOf).join("")}</style>
+        <div className="details">
+            <thalweg-editor id="description" aria-label="Description" container={doc} text={card.description} attachments={IMAGES}
+                comments={Comments} suggestions={Suggestions}
+                tools="style | bold italic link | bullets numbers | picture picture-text table" />
+            <thalweg-threads editor="description" users={users} />
+            <div>
+                <div className="images">{images.map((handle, index) => <figure key={`${index} ${handle.url}`}>
+                    <Picture doc={doc} handle={handle} alt={`Image ${index + 1}`} />
+                    {!readOnly && <button aria-label={`Remove image ${index + 1}`} onClick={() => card.images.removeAt(index)}>×</button>}
+                </figure>)}</div>
+                {!readOnly && <footer>
+                    <Form action={attach}><label className="button">Attach an image
+                        <input name="image" type="file" accept="image/*"
+                            onChange={({ target }) => target.files?.length && target.form?.requestSubmit()} />
+                    </label></Form>
+                    <button onClick={duplicate}>Duplicate</button>
+                    <button className="danger" onClick={remove}>Delete card</button>
+                </footer>}
+                <Activity {...{ doc, card }} />
+            </div>
+        </div>
     </Dialog>;
 }
 
-/** The editor with the suggestions and comments on its text. The children are shown below the editor. */
-function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { text: SharedString; children: ReactNode }) {
-    const user = { id: name, name };
-    const { comments } = useComments({ container: doc, text, user });
-    const { suggestions, canSuggest } = useSuggestions({ container: doc, text, user, part: "board" });
-    const users = useMembers(doc);
-    const chooser = useRef<HTMLInputElement>(null);
-    const editor = useEditor({
-        extensions: [
-            StarterKit.configure({ undoRedo: false }),
-            // With `part`, the editor is read-only for a user who may only comment.
-            Collaboration.configure({ text, container: doc, part: "board", suggestions, user }),
-            SuggestionHighlights.configure({ suggestions, colorOf: (author) => colorOf(author.name) }),
-            CommentHighlights.configure({ comments }),
-            Image,
-            // An upload can fail after the dialog was closed.
-            AttachedImages.configure({ container: doc, maxBytes: MAX_IMAGE_BYTES, prepare, onError: ({ message }) => alert(message) }),
-        ],
-        editorProps: { attributes: { role: "textbox", "aria-label": "Description", "aria-multiline": "true" } },
-    }, [text, comments, suggestions]);
-    return <div className="details">
-        <div className="description">
-            {canSuggest && <div role="group" aria-label="Format">
-                <button onClick={() => editor.chain().focus().toggleBold().run()}><b>Bold</b></button>
-                <button onClick={() => editor.chain().focus().toggleItalic().run()}><i>Italic</i></button>
-                <button onClick={() => editor.chain().focus().toggleHeading({ level: 2 }).run()}>Heading</button>
-                <button onClick={() => editor.chain().focus().toggleBulletList().run()}>List</button>
-                <button onClick={() => chooser.current?.click()}>Image</button>
-                <input ref={chooser} type="file" accept="image/*" multiple hidden onChange={({ target }) => {
-                    editor.chain().focus().insertImages(target.files ?? []).run();
-                    target.value = "";
-                }} />
-            </div>}
-            <EditorContent editor={editor} />
-        </div>
-        <thalweg-threads {...{ comments, suggestions, editor, users }} />
-        <div>{children}</div>
-    </div>;
+/** Asks the service only while it is expanded. */
+function Activity({ doc, card }: Props) {
+    const client = useClient();
+    const [open, setOpen] = useState(false);
+    return <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+        <summary>Activity</summary>
+        {open && <thalweg-history client={client} container={doc} node={card.id} text={card.description} />}
+    </details>;
 }
 
-/** Returns the search for users to mention. Offline there is none, and the picker offers the authors of comments. */
 function useMembers({ id }: BoardDocument) {
     const [members, setMembers] = useState<{ name: string }[]>();
     useEffect(() => void api<{ name: string }[]>("GET", `boards/${id}/members`).then(setMembers, () => {}), [id]);
-    return members && ((query: string) =>
-        members.filter(({ name }) => name.startsWith(query.toLowerCase())).map(({ name }) => ({ id: name, name })));
+    return members?.map(({ name }) => name);
 }
 
 export function Picture({ doc, handle, alt }: { doc: BoardDocument; handle: Handle; alt: string }) {

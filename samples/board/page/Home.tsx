@@ -1,6 +1,8 @@
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { clearStore } from "thalweg/app";
+import { useClient } from "thalweg/react";
 import { api, loadUser, storeOf, type BoardInfo, type User } from "./api";
+import { keepBoards } from "./document";
 import { Avatar, Form } from "./parts";
 
 export function Login() {
@@ -25,18 +27,18 @@ export function Login() {
 }
 
 interface Hit { board: string; boardTitle: string; id: string; title: string; text: string }
-interface Mention { id: string; board: string; boardTitle: string; card: string; sender: string; body: string }
 
 export function Home({ user, refresh }: { user: User; refresh: () => Promise<void> }) {
     const [search, setSearch] = useState<{ query: string; hits: Hit[] }>();
-    const [mentions, setMentions] = useState<Mention[]>([]);
+    const client = useClient();
+    const [kept, setKept] = useState(false);
+    const stopKeeping = useRef<() => Promise<unknown>>(null);
     useEffect(() => {
-        // Without a connection, the list stays as it is.
-        const load = () => void api<Mention[]>("GET", "mentions").then(setMentions, () => {});
-        const timer = setInterval(load, 5000);
-        load();
-        return () => clearInterval(timer);
-    }, []);
+        const stop = new AbortController();
+        const done = keepBoards(client, user, stop.signal).then(setKept);
+        stopKeeping.current = () => (stop.abort(), done);
+        return () => stop.abort();
+    }, [client, user.boards.map(({ id }) => id).join()]);
     async function create({ title }: Record<string, string>) {
         const { id } = await api<BoardInfo>("POST", "boards", { title });
         await refresh();
@@ -46,6 +48,7 @@ export function Home({ user, refresh }: { user: User; refresh: () => Promise<voi
         setSearch({ query, hits: await api("GET", `search?query=${encodeURIComponent(query)}`) });
     }
     async function logOut() {
+        await stopKeeping.current?.();
         await clearStore(storeOf(user)).catch((error) => {
             if (error.status !== 409 || !confirm("Some edits are only on this device. Delete them?")) throw error;
             return clearStore(storeOf(user), { force: true });
@@ -54,7 +57,7 @@ export function Home({ user, refresh }: { user: User; refresh: () => Promise<voi
         await refresh();
     }
     return <>
-        <header><h1>Boards</h1><Avatar name={user.name} /><Form action={logOut}><button>Log out</button></Form></header>
+        <header><h1>Boards</h1><thalweg-inbox /><Avatar name={user.name} /><Form action={logOut}><button>Log out</button></Form></header>
         <main className="narrow">
             <Form action={find}>
                 <input name="query" type="search" required aria-label="Search cards" placeholder="Search titles and descriptions" />
@@ -66,15 +69,10 @@ export function Home({ user, refresh }: { user: User; refresh: () => Promise<voi
                     <b>{card.title}</b> <small>{card.boardTitle}</small> <span>{card.text}</span>
                 </a>)}
             </section>}
-            {mentions.length > 0 && <section aria-label="Mentions">
-                <h2>Mentions</h2>
-                {mentions.map(({ id, board, boardTitle, card, sender, body }) => <a className="tile" key={id} href={`#/${board}/${card}`}>
-                    <b>{sender}</b> <small>{boardTitle}</small> <span>{body}</span>
-                </a>)}
-            </section>}
             <h2>Your boards</h2>
             {user.boards.map(({ id, title, role }) =>
                 <a className="tile" key={id} href={`#/${id}`}><b>{title}</b> <small>{role.toLowerCase()}</small></a>)}
+            {kept && user.boards.length > 0 && <p><small>All of them are on this device, and open without a connection.</small></p>}
             <Form action={create}>
                 <input name="title" required maxLength={200} aria-label="New board" placeholder="Name of a new board" />
                 <button className="primary">Create</button>

@@ -2,8 +2,10 @@ import { StrictMode, Suspense, useEffect, useState, useSyncExternalStore } from 
 import { createRoot } from "react-dom/client";
 import { backendOptions } from "thalweg/backend";
 import { ThalwegClient } from "thalweg/app";
+import "thalweg/editor";
 import "thalweg/elements";
 import "thalweg/elements.css";
+import "thalweg/inbox";
 import { ThalwegProvider } from "thalweg/react";
 import { knownUser, loadUser, type User } from "./api";
 import { BoardPage } from "./Board";

@@ -14,6 +14,8 @@ export class Card extends sf.object("Card", {
     title: sf.string,
     description: sf.handle,
     images: sf.array(sf.handle),
+    assignee: sf.optional(sf.string),
+    finished: sf.optional(sf.string),
 }, { allowUnknownOptionalFields: true }) {}
 
 export class Column extends sf.object("Column", {

@@ -1,6 +1,26 @@
 package dev.thalweg.e2e.samples;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.thalweg.e2e.samples.Boards.addCard;
+import static dev.thalweg.e2e.samples.Boards.addComment;
+import static dev.thalweg.e2e.samples.Boards.assertCards;
+import static dev.thalweg.e2e.samples.Boards.awaitAnnouncement;
+import static dev.thalweg.e2e.samples.Boards.awaitImage;
+import static dev.thalweg.e2e.samples.Boards.button;
+import static dev.thalweg.e2e.samples.Boards.card;
+import static dev.thalweg.e2e.samples.Boards.check;
+import static dev.thalweg.e2e.samples.Boards.column;
+import static dev.thalweg.e2e.samples.Boards.description;
+import static dev.thalweg.e2e.samples.Boards.enter;
+import static dev.thalweg.e2e.samples.Boards.moveWithKeys;
+import static dev.thalweg.e2e.samples.Boards.notices;
+import static dev.thalweg.e2e.samples.Boards.notifications;
+import static dev.thalweg.e2e.samples.Boards.restore;
+import static dev.thalweg.e2e.samples.Boards.screenshot;
+import static dev.thalweg.e2e.samples.Boards.select;
+import static dev.thalweg.e2e.samples.Boards.status;
+import static dev.thalweg.e2e.samples.Boards.submitLogin;
+import static dev.thalweg.e2e.samples.Boards.unzip;
 import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,34 +35,24 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.dds.map.SharedMap;
-import dev.thalweg.driver.ServiceEndpoint;
-import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.testkit.async.Futures;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,12 +66,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("interop")
 class BoardSampleIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
-    private static final String PASSWORD = "only for this test";
     private static final String NOTES = "Write the release notes";
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
+    /* For 0.1.0: whether this runs its sample, which has no bell and an editor of its own. */
+    private boolean released;
     private String address;
     private String board;
     private Page owner;
@@ -74,6 +85,7 @@ class BoardSampleIT {
     void threeUsersShareABoard(@TempDir Path data) throws Exception {
         String copy = System.getProperty("thalweg.board");
         Path folder = copy == null ? Samples.install("samples/board") : Path.of(copy);
+        released = !Files.exists(folder.resolve("page/Archive.tsx"));
         Files.createDirectory(data.resolve("documents"));
         for (String file : List.of("accounts.mv.db", "documents/documents.sqlite")) {
             Files.copy(ROOT.resolve("e2e/released/data/a47e5cbc/board").resolve(file), data.resolve(file));
@@ -186,27 +198,31 @@ class BoardSampleIT {
 
     private void describeAndAttach() throws IOException {
         card(owner, "Write the release notes").press("Enter");
-        owner.getByLabel("Description").click();
-        owner.keyboard().type("Mention **offline** editing.");
+        description(owner).click();
+        for (String words : List.of("Mention ", "offline")) {
+            owner.keyboard().type(words);
+            owner.keyboard().press("Control+b");
+        }
+        owner.keyboard().type(" editing.");
         assertThat(card(editor, "Write the release notes").getByLabel("owner")).isVisible();
         card(editor, "Write the release notes").click();
-        assertThat(editor.getByLabel("Description")).containsText("Mention offline editing.");
+        assertThat(description(editor)).containsText("Mention offline editing.");
         // A click below the text puts the caret at its end, which the editor notices later.
-        editor.getByLabel("Description").click();
+        description(editor).click();
         editor.waitForFunction("document.querySelector('.tiptap').editor.state.selection.from === 25");
         editor.keyboard().type("\n- Thank the testers");
-        assertThat(owner.getByLabel("Description").getByRole(AriaRole.LISTITEM)).containsText("Thank the testers");
-        assertThat(owner.getByLabel("Description").locator(".thalweg-caret")).hasCount(1);
+        assertThat(description(owner).getByRole(AriaRole.LISTITEM)).containsText("Thank the testers");
+        assertThat(description(owner).locator(".thalweg-caret")).hasCount(1);
 
         Locator upload = editor.getByLabel("Attach an image");
         upload.setInputFiles(new FilePayload("notes.png", "image/png", "no image".getBytes(UTF_8)));
-        assertThat(editor.getByRole(AriaRole.ALERT)).containsText("notes.png is not an image");
+        assertThat(editor.locator("footer").getByRole(AriaRole.ALERT)).containsText("notes.png is not an image");
         upload.setInputFiles(ROOT.resolve("docs/demo.png"));
         card(guest, "Write the release notes").tap();
         for (Page page : List.of(owner, guest)) {
             awaitImage(page.getByAltText("Image 1"));
         }
-        assertThat(guest.getByLabel("Description")).hasAttribute("contenteditable", "false");
+        assertThat(description(guest)).hasAttribute("contenteditable", "false");
         check(owner, "card");
         check(guest, "card-phone");
         for (Page page : List.of(owner, guest)) {
@@ -246,7 +262,7 @@ class BoardSampleIT {
         assertRejected("guest", "limits", "You may not edit the part 'limits'");
         assertRejected("guest", "comments", "comment");
         card(guest, NOTES).tap();
-        assertThat(guest.getByLabel("Description")).hasAttribute("contenteditable", "false");
+        assertThat(description(guest)).hasAttribute("contenteditable", "false");
         addComment(guest, "strong", "Also on <b>phones</b>?");
         assertThat(card(owner, NOTES)).containsText("1 open thread");
 
@@ -292,7 +308,7 @@ class BoardSampleIT {
     private void followAMention() {
         Page home = owner.context().newPage();
         home.navigate(address);
-        Locator mention = home.getByLabel("Mentions").getByRole(AriaRole.LINK);
+        Locator mention = released ? home.getByLabel("Mentions").getByRole(AriaRole.LINK) : notifications(home, 1);
         assertThat(mention).containsText("guest");
         mention.click();
         assertThat(home.getByLabel("Card title")).hasValue(NOTES);
@@ -332,8 +348,8 @@ class BoardSampleIT {
         button(guest, "Cancel").click();
         button(editor, "Accept").click();
         assertThat(threadsOf(guest).suggestions()).hasCount(0);
-        assertThat(guest.getByLabel("Description")).containsText("Sign the checksums.");
-        assertThat(guest.getByLabel("Description")).not().containsText(Pattern.compile("Publish|Soon"));
+        assertThat(description(guest)).containsText("Sign the checksums.");
+        assertThat(description(guest)).not().containsText(Pattern.compile("Publish|Soon"));
         // The replies stay as a thread.
         assertThat(threadsOf(guest).bodies()).hasText(new String[] {"Why <b>sign</b>?", "It is safer."});
         button(guest, "Resolve").click();
@@ -362,12 +378,12 @@ class BoardSampleIT {
     }
 
     private void acceptAllFormats() throws IOException {
-        select(guest, 1, 5);
+        selectRange(guest, 1, 5);
         guest.keyboard().press("Control+b");
-        select(guest, 6, 9);
-        guest.getByLabel("Description")
+        selectRange(guest, 6, 9);
+        description(guest)
                 .evaluate("(element) => { element.editor.commands.setLink({ href: '/keys' }); }");
-        button(guest, "Heading").click();
+        guest.keyboard().press("Control+Alt+2");
         assertThat(editor.locator(".thalweg-body > div")).containsText(new String[] {
             "Change Sign the checksums. from paragraph to heading, level 2", "Format Sign as bold",
             "Format the as link /keys"});
@@ -375,17 +391,17 @@ class BoardSampleIT {
         check(editor, "suggested-formats");
         editor.getByText("Accept all").click();
         assertThat(threadsOf(guest).suggestions()).hasCount(0);
-        assertThat(guest.getByLabel("Description").locator("h2 a")).hasAttribute("href", "/keys");
+        assertThat(description(guest).locator("h2 a")).hasAttribute("href", "/keys");
     }
 
     /** Selects positions of the open description, and types. */
     private static void typeOver(Page page, int from, int to, String text) {
-        select(page, from, to);
+        selectRange(page, from, to);
         page.keyboard().type(text);
     }
 
-    private static void select(Page page, int from, int to) {
-        page.getByLabel("Description").evaluate("(element, [from, to]) => { element.editor.view.focus();"
+    private static void selectRange(Page page, int from, int to) {
+        description(page).evaluate("(element, [from, to]) => { element.editor.view.focus();"
                 + " element.editor.commands.setTextSelection({ from, to }); }", List.of(from, to));
     }
 
@@ -445,7 +461,7 @@ class BoardSampleIT {
             submitLogin(editor, user, "Log in");
             editor.getByText("Winter release").click();
             card(editor, "Draw the logo").click();
-            assertThat(editor.getByLabel("Description")).hasText("A blue river.");
+            assertThat(description(editor)).hasText("A blue river.");
             awaitImage(editor.getByAltText("Image 1"));
             if (user.equals("reader")) {
                 button(editor, "Close").click();
@@ -475,7 +491,8 @@ class BoardSampleIT {
         check(guest, "phone");
 
         card(owner, "Test on phones").click();
-        owner.waitForFileChooser(() -> button(owner, "Image").click()).setFiles(ROOT.resolve("docs/console.png"));
+        owner.waitForFileChooser(() -> button(owner, released ? "Image" : "Picture").click())
+                .setFiles(ROOT.resolve("docs/console.png"));
         card(guest, "Test on phones").tap();
         awaitImage(guest.locator(".tiptap [data-attachment=loaded]"));
         button(guest, "Close").click();
@@ -521,7 +538,7 @@ class BoardSampleIT {
         assertThat(owner.getByLabel("Results").getByRole(AriaRole.LINK)).hasCount(1);
         check(owner, "search");
         owner.getByText("Build 1.4 has passed").click();
-        assertThat(owner.getByLabel("Description").locator("em")).hasText("checksums");
+        assertThat(description(owner).locator("em")).hasText("checksums");
         button(owner, "Close").click();
         button(editor, "Close").click();
     }
@@ -532,7 +549,7 @@ class BoardSampleIT {
         card(editor, "Team lunch").click();
         button(editor, "Delete card").click();
         card(owner, "Team lunch").click();
-        owner.getByLabel("Description").pressSequentially("At noon");
+        description(owner).pressSequentially("At noon");
         button(owner, "Close").click();
         card(editor, "Search").click();
         enter(editor.getByLabel("Card title"), "Full search");
@@ -541,7 +558,7 @@ class BoardSampleIT {
         button(owner, "Delete card").click();
         addCard(editor, "Later", "Plan the next one");
         card(editor, "Plan the next one").click();
-        editor.getByLabel("Description").pressSequentially("Written offline");
+        description(editor).pressSequentially("Written offline");
         editor.getByLabel("Attach an image").setInputFiles(ROOT.resolve("docs/console.png"));
         awaitImage(editor.getByAltText("Image 1"));
         button(editor, "Close").click();
@@ -563,7 +580,7 @@ class BoardSampleIT {
         button(editor, "Delete Someday").click();
         addCard(owner, "Someday", "Order <b>cake</b>");
         card(owner, "Order <b>cake</b>").click();
-        owner.getByLabel("Description").pressSequentially("With lemon");
+        description(owner).pressSequentially("With lemon");
         button(owner, "Close").click();
         // One user renames the card that another one moves.
         moveWithKeys(editor, card(editor, "Test on phones"), "ArrowRight");
@@ -592,7 +609,7 @@ class BoardSampleIT {
         assertThat(column(guest, "Doing").locator(".card")).hasCount(0);
         assertThat(card(owner, NOTES)).containsText("2 open threads");
         card(owner, "Plan the next one").click();
-        assertThat(owner.getByLabel("Description")).hasText("Written offline");
+        assertThat(description(owner)).hasText("Written offline");
         awaitImage(owner.getByAltText("Image 1"));
         button(owner, "Delete card").click();
         assertThat(card(guest, "Plan the next one")).hasCount(0);
@@ -620,17 +637,17 @@ class BoardSampleIT {
         addCard(owner, "Doing", "Mistake");
         card(owner, "Mistake").click();
         card(guest, "Mistake").tap();
-        owner.getByLabel("Description").pressSequentially("x");
-        assertThat(guest.getByLabel("Description")).containsText("x");
+        description(owner).pressSequentially("x");
+        assertThat(description(guest)).containsText("x");
         button(owner, "Close").click();
         button(owner, "Undo").click();
-        assertThat(guest.getByLabel("Description")).not().containsText("x");
+        assertThat(description(guest)).not().containsText("x");
         card(owner, "Mistake").click();
-        owner.getByLabel("Description").press("Control+Shift+z");
-        assertThat(guest.getByLabel("Description")).containsText("x");
+        description(owner).press("Control+Shift+z");
+        assertThat(description(guest)).containsText("x");
         button(guest, "Close").click();
-        owner.getByLabel("Description").press("Control+z");
-        owner.getByLabel("Description").press("Control+z");
+        description(owner).press("Control+z");
+        description(owner).press("Control+z");
         assertThat(card(guest, "Mistake")).hasCount(0);
         assertThat(owner.getByRole(AriaRole.DIALOG)).hasCount(0);
     }
@@ -667,9 +684,7 @@ class BoardSampleIT {
 
     /** Writes to a map of the board with the token of a user, but without the page. */
     private void assertRejected(String user, String part, String reason) {
-        String token = request(user, "../thalweg/token?document=" + board, null).body().split("\"", -1)[3];
-        try (var client = ThalwegClient.at(ServiceEndpoint.at(address + "thalweg", "boards"),
-                (wanted, outcome) -> outcome.succeeded(token))) {
+        try (var client = Boards.client(address, user, board)) {
             var type = DocumentType.of(parts -> parts.object(part, SharedMap.TYPE));
             var document = Futures.join(client.openExisting(board, type));
             var rejected = new CompletableFuture<RejectedEdit>();
@@ -679,121 +694,7 @@ class BoardSampleIT {
         }
     }
 
-    /** Calls the REST API as a script would; with a body, by POST. */
     private HttpResponse<String> request(String user, String path, String body) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + "api/").resolve(path))
-                .header("Authorization",
-                        "Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)))
-                .header("Content-Type", "application/json").timeout(Duration.ofMinutes(1));
-        if (body != null) {
-            request.POST(HttpRequest.BodyPublishers.ofString(body));
-        }
-        try (HttpClient client = HttpClient.newHttpClient()) {
-            return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
-        }
-    }
-
-    private static void restore(Page page) {
-        button(page, "Restore this version").click();
-        button(page, "Restore").click();
-        assertThat(page.locator(".thalweg-result")).hasText("The version was restored.");
-        button(page, "Close").click();
-    }
-
-    private static Locator status(Page page) {
-        return page.locator("thalweg-status .thalweg-state");
-    }
-
-    private static Locator notices(Page page) {
-        return page.locator(".thalweg-notice");
-    }
-
-    private static void submitLogin(Page page, String name, String action) {
-        page.getByLabel("Password").fill(PASSWORD);
-        page.getByLabel("Name").fill(name);
-        button(page, action).click();
-    }
-
-    private static void moveWithKeys(Page page, Locator handle, String key) {
-        handle.press("Space");
-        awaitAnnouncement(page, "You have lifted");
-        page.keyboard().press(key);
-        awaitAnnouncement(page, "You have moved");
-        page.keyboard().press("Space");
-        awaitAnnouncement(page, "You have dropped");
-    }
-
-    /** Waits for the announcement of a drag to screen readers. */
-    private static void awaitAnnouncement(Page page, String pattern) {
-        assertThat(page.locator("[aria-live=assertive]")).containsText(Pattern.compile(pattern));
-    }
-
-    private static void awaitImage(Locator image) {
-        image.evaluate("image => image.decode()");
-    }
-
-    /** Comments on an element of the open description. */
-    private static void addComment(Page page, String selector, String text) {
-        select(page, selector).fill(text);
-        button(page, "Send").click();
-        assertThat(threadsOf(page).bodies().filter(new Locator.FilterOptions().setHasText(text))).isVisible();
-    }
-
-    /** Returns the field for a comment. An editor that renders before it has noticed a selection resets it. */
-    private static Locator select(Page page, String selector) {
-        page.waitForCondition(() -> {
-            page.getByLabel("Description").locator(selector).selectText();
-            button(page, "Add comment").click();
-            return page.locator("textarea[aria-label='New comment']").isVisible();
-        });
-        return threadsOf(page).input();
-    }
-
-    private static Map<String, byte[]> unzip(Path file) throws IOException {
-        Map<String, byte[]> files = new HashMap<>();
-        try (ZipFile zip = new ZipFile(file.toFile())) {
-            for (ZipEntry entry : zip.stream().toList()) {
-                files.put(entry.getName(), zip.getInputStream(entry).readAllBytes());
-            }
-        }
-        return files;
-    }
-
-    private static void addCard(Page page, String column, String title) {
-        Locator field = column(page, column).getByLabel("New card");
-        enter(field, title);
-        assertThat(field).isEmpty();
-    }
-
-    private static void enter(Locator field, String text) {
-        field.fill(text);
-        field.press("Enter");
-    }
-
-    private static void assertCards(Page page, String column, String... titles) {
-        assertThat(column(page, column).locator(".card p")).hasText(titles);
-    }
-
-    private static Locator column(Page page, String title) {
-        return page.locator(".column[aria-label='" + title + "']");
-    }
-
-    private static Locator card(Page page, String title) {
-        return page.locator(".card").filter(new Locator.FilterOptions().setHasText(title));
-    }
-
-    private static Locator button(Page page, String name) {
-        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
-    }
-
-    private static void check(Page page, String name) throws IOException {
-        screenshot(page, name);
-        Axe.findsNothingSerious(page, name);
-        assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(page.viewportSize().width);
-    }
-
-    private static void screenshot(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions()
-                .setPath(TestBrowser.output().resolve("screenshots/board-" + name + ".png")));
+        return Boards.request(address, user, path, body);
     }
 }

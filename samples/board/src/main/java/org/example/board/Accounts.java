@@ -77,6 +77,10 @@ class Accounts implements UserDetailsService, DocumentAuthorizer {
         return boards(user).stream().filter(board -> board.id().equals(id)).findAny();
     }
 
+    Optional<String> title(String id) {
+        return sql.sql("select title from boards where id = ?").param(id).query(String.class).optional();
+    }
+
     boolean hasRole(String user, String id, Role role) {
         return board(user, id).filter(board -> board.role() == role).isPresent();
     }

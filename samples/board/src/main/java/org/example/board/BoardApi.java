@@ -15,6 +15,7 @@ import org.example.board.Accounts.Role;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
 import org.springframework.util.Assert;
 import org.springframework.web.bind.annotation.*;
 import org.springframework.web.server.ResponseStatusException;
@@ -31,13 +32,16 @@ class BoardApi {
     private final BoardDocuments documents;
     private final Search search;
     private final Export export;
+    private final Archive archive;
     private final AccessRevoker revoker;
 
-    BoardApi(Accounts accounts, BoardDocuments documents, Search search, Export export, AccessRevoker revoker) {
+    BoardApi(Accounts accounts, BoardDocuments documents, Search search, Export export, Archive archive,
+            AccessRevoker revoker) {
         this.accounts = accounts;
         this.documents = documents;
         this.search = search;
         this.export = export;
+        this.archive = archive;
         this.revoker = revoker;
     }
 
@@ -103,6 +107,16 @@ class BoardApi {
         BoardInfo board = require(user, id, Role.VIEWER);
         response.setContentType("application/zip");
         export.write(board, response.getOutputStream());
+    }
+
+    @GetMapping("/boards/{id}/archive")
+    List<Archive.Entry> archive(Principal user, @PathVariable String id) {
+        return archive.list(require(user, id, Role.VIEWER).id());
+    }
+
+    @GetMapping(path = "/boards/{id}/archive/{card}", produces = "application/zip")
+    ResponseEntity<byte[]> archivedCard(Principal user, @PathVariable String id, @PathVariable String card) {
+        return ResponseEntity.of(archive.zip(require(user, id, Role.VIEWER).id(), card));
     }
 
     @GetMapping("/search")

@@ -14,15 +14,16 @@ import dev.thalweg.schema.TypedMap;
 import dev.thalweg.schema.TypedNode;
 import dev.thalweg.schema.TypedTree;
 import dev.thalweg.text.CollaborativeText;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
-import java.util.concurrent.TimeUnit;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Service;
 
 /** Declares the document of a board, and edits boards as one more of their clients. */
@@ -31,7 +32,9 @@ import org.springframework.stereotype.Service;
 class BoardDocuments {
     // The build generates page/schema.ts from TYPE and these records.
     // The description is the handle of a SharedString, and the images are handles of blobs.
-    record Card(@Identifier String id, String title, Handle description, List<Handle> images) {}
+    // Fields that are added later must be optional.
+    record Card(@Identifier String id, String title, Handle description, List<Handle> images, Optional<String> assignee,
+            Optional<Instant> finished) {}
 
     record Column(@Identifier String id, String title, List<Card> cards) {}
 
@@ -44,6 +47,14 @@ class BoardDocuments {
 
         List<TypedNode<Column>> columns() {
             return tree.root().array("columns", Column.class).nodes(Column.class);
+        }
+
+        Stream<Card> all() {
+            return tree.root().value().columns().stream().flatMap(column -> column.cards().stream());
+        }
+
+        Optional<TypedNode<Card>> find(String id) {
+            return tree.root().find(id, Card.class);
         }
 
         String description(Card card, Function<CollaborativeText, String> format) {
@@ -100,8 +111,8 @@ class BoardDocuments {
                         .orElseThrow(() -> new IllegalArgumentException("There is no column " + columnTitle + "."));
                 SharedString description = board.objects().create(SharedString.TYPE);
                 RichTexts.setMarkdown(description.collaborative(), markdown);
-                column.array("cards", Card.class)
-                        .add(new Card(cardId, title, board.objects().handle(description), List.of()));
+                column.array("cards", Card.class).add(new Card(cardId, title, board.objects().handle(description),
+                        List.of(), Optional.empty(), Optional.empty()));
             });
             document.synced().join();
         }

@@ -12,21 +12,29 @@ import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.RichTexts;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.example.board.Accounts.BoardInfo;
+import org.example.board.BoardDocuments.Card;
 import org.example.board.BoardDocuments.Cards;
 import org.springframework.stereotype.Service;
 
-/** Writes a board as a ZIP file with {@code board.md} and its images. */
+/** Writes a board or a card as a ZIP file with Markdown and its images. */
 @Service
 class Export {
+    /** @param images the paths of the attachments, which the text has in place of their files */
+    record Markdown(String text, List<String> images) {}
+
+    private static final Pattern ATTACHMENT = Pattern.compile("(?<=]\\()/_blobs/[\\w-]+");
+
     /** The extensions of files by a pattern for their first bytes. A blob has no name or type. */
     private static final Map<String, String> EXTENSIONS = Map.of(".PNG", ".png", "\\xFF\\xD8", ".jpg", "GIF8", ".gif",
             "RIFF....WEBP", ".webp", "....ftypavif", ".avif", "BM", ".bmp");
@@ -39,50 +47,50 @@ class Export {
 
     void write(BoardInfo board, OutputStream out) throws IOException {
         try (var document = client.openExisting(board.id(), BoardDocuments.CARDS).join()) {
-            var zip = new ZipOutputStream(out);
-            Map<String, String> files = new HashMap<>();
-            for (String path : document.read(Export::images)) {
-                addImage(zip, document, path, files.size() + 1).ifPresent(name -> files.put(path, name));
-            }
-            String markdown = heading("#", board.title()) + document.read(cards -> markdown(cards, files));
-            zip.putNextEntry(new ZipEntry("board.md"));
-            zip.write(markdown.getBytes(UTF_8));
-            // Only after success, so that an incomplete export is no valid file.
-            zip.finish();
+            zip(document, "board.md", document.read(cards -> board(cards, board.title())), out);
         }
     }
 
-    /** Returns the paths of the images in descriptions and on cards. */
-    private static Set<String> images(Cards board) {
-        Set<String> paths = new LinkedHashSet<>();
+    private static Markdown board(Cards board, String title) {
+        var text = new StringBuilder(line("#", title));
+        List<String> images = new ArrayList<>();
         for (var column : board.tree().root().value().columns()) {
+            text.append(line("##", column.title()));
             for (var card : column.cards()) {
-                board.objects().find(card.description(), SharedString.TYPE)
-                        .ifPresent(text -> paths.addAll(RichTexts.attachments(text.collaborative())));
-                card.images().forEach(image -> paths.add(image.path()));
+                Markdown markdown = card(board, card);
+                text.append(markdown.text());
+                images.addAll(markdown.images());
             }
         }
-        return paths;
+        return new Markdown(text.toString(), images);
     }
 
-    private static String markdown(Cards board, Map<String, String> files) {
-        var format = RichTextFormat.MARKDOWN.withAttachmentUrls(path -> files.getOrDefault(path, "not-uploaded-yet"));
-        var markdown = new StringBuilder();
-        int number = 0;
-        for (var column : board.tree().root().value().columns()) {
-            markdown.append(heading("##", column.title()));
-            for (var card : column.cards()) {
-                String text = board.description(card, format::export).strip();
-                markdown.append(heading("###", card.title())).append(text.isEmpty() ? "" : text + "\n\n");
-                for (Handle image : card.images()) {
-                    String file = files.get(image.path());
-                    number++;
-                    markdown.append(file == null ? "*Image " + number + " has not been uploaded yet.*\n\n"
-                            : "![Image " + number + "](" + file + ")\n\n");
-                }
-            }
+    static Markdown card(Cards board, Card card) {
+        var text = new StringBuilder(line("###", card.title()));
+        card.assignee().ifPresent(name -> text.append(line("Assigned to", name)));
+        String description = board.description(card, RichTextFormat.MARKDOWN.withAttachmentUrls(path -> path)::export);
+        text.append(description.isBlank() ? "" : description.strip() + "\n\n");
+        List<String> images = new ArrayList<>();
+        board.objects().find(card.description(), SharedString.TYPE)
+                .ifPresent(string -> images.addAll(RichTexts.attachments(string.collaborative())));
+        for (int i = 0; i < card.images().size(); i++) {
+            images.add(card.images().get(i).path());
+            text.append("![Image %d](%s)\n\n".formatted(i + 1, images.getLast()));
         }
-        return markdown.toString();
+        return new Markdown(text.toString(), images);
+    }
+
+    static void zip(SharedDocument<?> document, String name, Markdown markdown, OutputStream out) throws IOException {
+        var zip = new ZipOutputStream(out);
+        Map<String, String> files = new HashMap<>();
+        for (String path : new LinkedHashSet<>(markdown.images())) {
+            files.put(path, addImage(zip, document, path, files.size() + 1).orElse("not-uploaded-yet"));
+        }
+        zip.putNextEntry(new ZipEntry(name));
+        zip.write(ATTACHMENT.matcher(markdown.text())
+                .replaceAll(path -> files.getOrDefault(path.group(), path.group())).getBytes(UTF_8));
+        // Only after success, so that an incomplete export is no valid file.
+        zip.finish();
     }
 
     /** Returns the name of the file, unless the image has not been uploaded yet. */
@@ -105,7 +113,7 @@ class Export {
         return Optional.of(name);
     }
 
-    private static String heading(String level, String title) {
-        return level + " " + title.replaceAll("[\\\\`*_~\\[\\]<>#&]", "\\\\$0").replaceAll("\\s+", " ") + "\n\n";
+    private static String line(String start, String words) {
+        return start + " " + words.replaceAll("[\\\\`*_~\\[\\]<>#&]", "\\\\$0").replaceAll("\\s+", " ") + "\n\n";
     }
 }

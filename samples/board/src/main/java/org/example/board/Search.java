@@ -3,6 +3,7 @@ package org.example.board;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.richtext.RichTexts;
 import java.util.List;
+import org.example.board.BoardDocuments.Card;
 import org.example.board.BoardDocuments.Cards;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -14,7 +15,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 class Search {
     record Hit(String board, String boardTitle, String id, String title, String text) {}
 
-    private record Row(String id, String title, String text) {}
+    private record Row(Card card, String text) {}
 
     private final JdbcClient sql;
 
@@ -29,16 +30,14 @@ class Search {
             List<Row> rows = state.deleted() ? List.of() : state.read(Search::rows);
             transactions.executeWithoutResult(transaction -> {
                 sql.sql("delete from cards where board = ?").param(state.documentId()).update();
-                rows.forEach(row -> sql.sql("insert into cards values (?, ?, ?, ?)")
-                        .params(state.documentId(), row.id(), row.title(), row.text()).update());
+                rows.forEach(row -> sql.sql("insert into cards values (?, ?, ?, ?, ?)").params(state.documentId(),
+                        row.card().id(), row.card().title(), row.text(), row.card().finished().orElse(null)).update());
             });
         });
     }
 
     private static List<Row> rows(Cards board) {
-        return board.tree().root().value().columns().stream().flatMap(column -> column.cards().stream())
-                .map(card -> new Row(card.id(), card.title(), board.description(card, RichTexts::toPlainText)))
-                .toList();
+        return board.all().map(card -> new Row(card, board.description(card, RichTexts::toPlainText))).toList();
     }
 
     /** Returns the first 100 cards that contain a text, on the boards of a user. */
