@@ -53,6 +53,7 @@ const sidebar = [
     section("Pages", [
       page("Forms", "forms"),
       page("Ready-made elements", "elements"),
+      page("Build a board", "board"),
       page("AG Grid", "ag-grid"),
       page("An application with many documents", "many-documents"),
       page("Offline and stores", "offline"),
