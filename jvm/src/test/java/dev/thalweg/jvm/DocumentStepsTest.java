@@ -68,6 +68,25 @@ class DocumentStepsTest {
     }
 
     @Test
+    void aRestoreOfATreeAfterADragShowsAndIsUndone() {
+        var type = DocumentType.of(parts -> parts.tree("tree", TreeTypes.of("board", Board.class)));
+        var board = ada.open("board", type, tree -> tree.initialize(new Board(0, List.of(), List.of()))).join();
+        int point = board.sequenceNumber();
+        board.beginUndoStep();
+        for (int x : List.of(1, 2, 3)) {
+            board.edit(tree -> tree.root().set("x", x));
+            board.synced().join();
+        }
+        board.endUndoStep();
+        ada.restore("board", point).join();
+        service.settled().join();
+        for (int expected : List.of(0, 3, 0)) {
+            assertThat(board.<Integer>read(tree -> tree.root().value().x())).isEqualTo(expected);
+            board.undo();
+        }
+    }
+
+    @Test
     void aRestoreInTheMiddleIsAStepOfItsOwn() {
         var plan = ada.open("plan").join();
         plan.beginUndoStep();

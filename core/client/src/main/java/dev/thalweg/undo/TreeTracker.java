@@ -72,14 +72,17 @@ final class TreeTracker extends Tracker<ChannelOperation> {
             TreePart part = new TreePart(commit);
             step.parts.add(part);
             latest = step;
-            compact();
+            // A restore is recorded while the tree shows the view of its author, and a compaction would show this client's.
+            if (!step.restore) {
+                compact();
+            }
             if (step.compacts) {
                 uncompacted.addLast(new Recorded(step, part));
             }
         }
     }
 
-    /* Runs with the next commit or undo. These need this client's view anyway, which an acknowledgement does not. */
+    /* Runs with the next own commit or undo. These need this client's view anyway, which an acknowledgement does not. */
     @Override
     void compact() {
         for (Recorded next = uncompacted.peekFirst(); next != null; next = uncompacted.peekFirst()) {
