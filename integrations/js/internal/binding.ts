@@ -10,7 +10,7 @@ import { EditorSteps } from "./editor-steps.js";
 import { growthOf, touches } from "./edits.js";
 import { isActive, refocus } from "./focus.js";
 import { hash } from "./hash.js";
-import { permits, textClassOf } from "./hooks.js";
+import { permits, textClassOf, watchRemoval } from "./hooks.js";
 import type { ContentOptions, Policy } from "./safe.js";
 import { hasSuggestionKeys, type Adopted, type Suggester } from "./suggested.js";
 import { collaborativeText, TextBinding, type BoundText, type Text, type TextChange } from "./text-binding.js";
@@ -91,6 +91,9 @@ export interface BoundEditor extends BoundText {
     focus?(): void;
 }
 
+/* The bound texts whose card another user has removed. */
+const removedTexts = new WeakSet<object>();
+
 /** Returns a function that tells whether an editor must refuse edits at present. */
 export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): () => boolean {
     const text = collaborativeText(options.text);
@@ -100,7 +103,7 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
         throw Object.assign(new TypeError(`part must be an initial object of the option container, was ${options.part}`), { code: "argument" });
     }
     const part = options.part ?? Object.entries(objects).find(([, object]) => object === options.text)?.[0];
-    return () => options.readOnly === true || text.readOnly
+    return () => options.readOnly === true || text.readOnly || removedTexts.has(options.text)
         || (suggester ? !suggester.writable() : part === undefined ? !permits(container, options.text, false) : container?.canEdit?.(part) === false);
 }
 
@@ -157,6 +160,12 @@ export class Binding extends TextBinding<EditorSteps> {
             for (const event of ["connected", "channelAttached"] as const) {
                 this.ends.push(container.on(event, () => this.#followRights()));
             }
+            const unwatch = watchRemoval(container, key, (removed) => {
+                removedTexts[removed ? "add" : "delete"](options.text);
+                // The document is in the middle of a message, and the page may close the editor before its end.
+                queueMicrotask(() => this.ends.length > 0 && this.#followRights());
+            });
+            this.ends.push(() => unwatch?.(), () => removedTexts.delete(options.text));
             this.ends.push(container.on("connectionStateChanged", () => (this.arrived = 0)));
         }
         this.listen("focusout", () => this.#caret?.forget());

@@ -112,6 +112,11 @@ export const settleEdits = (container: object, edits: readonly UnsentEdit[]): vo
 export const placesOf = (container: object, edit: UnsentEdit): readonly EditPlace[] =>
     (edit.places?.length > 0 ? edit.places : editHooksOf(container).placesOf(edit));
 
+/** Tells a listener when another client removes the last handle that leads to a string, and when one is back: ShownChannels. */
+export function watchRemoval(container: object, path: string, listener: (removed: boolean) => void): (() => void) | undefined {
+    return hookOf<(path: string, listener: (removed: boolean) => void) => () => void>(container, "thalweg.watchRemoval")?.(path, listener);
+}
+
 /** Returns whether the token permits editing a string, or suggesting in it, in all parts that lead to it: StructureRights. */
 export function permits(container: object | undefined, text: object, suggesting: boolean): boolean {
     const path = (text as { handle?: { url: string } }).handle?.url;

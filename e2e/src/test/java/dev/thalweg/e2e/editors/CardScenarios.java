@@ -148,6 +148,24 @@ abstract class CardScenarios {
     }
 
     @Test
+    void aCardThatAnotherUserHasRemovedTakesNoKeysUntilItIsBack() throws Exception {
+        open(Scopes.ALL);
+        ada.caretBehind("red");
+        ada.execute("bob.cards.moveToEnd(0); bob.cards.moveToEnd(0); await bob.container.synced()");
+        ada.type("d");
+        awaitTexts("redd paint", "long oars");
+        ada.sees("shown(colleague)", "redd paint");
+        ada.execute("bob.cards.removeAt(0)");
+        ada.sees("[ada.cards.length, element.dom.isContentEditable]", "1,false");
+        ada.type("x");
+        ada.execute("bob.container.undo()");
+        ada.sees("[ada.cards.length, element.dom.isContentEditable]", "2,true");
+        ada.caretBehind("redd");
+        ada.type("er");
+        awaitTexts("redder paint", "long oars");
+    }
+
+    @Test
     void onlyTheLatestEditorsAreKept() throws Exception {
         open(Scopes.ALL);
         assertThat(ada.execute("""

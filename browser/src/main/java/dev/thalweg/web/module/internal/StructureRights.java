@@ -13,7 +13,7 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
-/** Tells editors whether the token permits editing a data structure behind a handle; see {@code hooks.ts}. */
+/** Tells editors whether they may edit a data structure behind a handle; see {@code hooks.ts}. */
 /*
  * As in the service, it needs the right to each part that leads to the structure. Editors ask for each key, and a search reads a
  * whole part. So there is none while all parts have the same right, and none in the part that had the structure before, unless
@@ -23,6 +23,21 @@ final class StructureRights {
     @JSFunctor
     private interface Check extends JSObject {
         boolean permits(String path, boolean suggesting);
+    }
+
+    @JSFunctor
+    private interface RemovalListener extends JSObject {
+        void changed(boolean removed);
+    }
+
+    @JSFunctor
+    private interface Cancel extends JSObject {
+        void run();
+    }
+
+    @JSFunctor
+    private interface Watch extends JSObject {
+        Cancel watch(String path, RemovalListener listener);
     }
 
     /** The paths to which a part has led when it was searched. */
@@ -38,7 +53,17 @@ final class StructureRights {
     }
 
     static void install(JsContainer document, ContainerRuntime container) {
-        define(document, new StructureRights(container)::permits);
+        StructureRights rights = new StructureRights(container);
+        define(document, rights::permits, rights::watchRemoval);
+    }
+
+    private Cancel watchRemoval(String path, RemovalListener listener) {
+        Channel channel = container.stores.resolve(path);
+        if (channel == null || container.initial.all().containsValue(channel)) {
+            return () -> {};
+        }
+        return container.submissions.returns.deletions.shown.watch(channel,
+                removed -> listener.changed(removed))::cancel;
     }
 
     private boolean permits(String path, boolean suggesting) {
@@ -87,6 +112,8 @@ final class StructureRights {
         searches.put(part, new Search(channel.changedAt(), channel.pendingCount(), paths));
     }
 
-    @JSBody(params = {"container", "check"}, script = "container[Symbol.for('thalweg.permits')] = check;")
-    private static native void define(Object container, Check check);
+    @JSBody(params = {"container", "check", "watch"}, script = """
+            container[Symbol.for('thalweg.permits')] = check;
+            container[Symbol.for('thalweg.watchRemoval')] = watch;""")
+    private static native void define(Object container, Check check, Watch watch);
 }

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * for another handle.
  */
 public final class DeletedWork {
+    public final ShownChannels shown = new ShownChannels();
     private final ContainerRuntime container;
     private final Returns returns;
     /* Includes the channels that have pending edits and are no initial objects. */
@@ -100,7 +101,7 @@ public final class DeletedWork {
     /** Called before an operation of another client is applied to a channel. */
     public void receiving(Channel channel) {
         if (container.store.watches() && !views.containsKey(channel)
-                && (channel.pendingCount() > 0 || editsBehindHandles())) {
+                && (channel.pendingCount() > 0 || editsBehindHandles() || !shown.isEmpty())) {
             EarlierView view = ChannelDriver.earlierView(channel.object(), container.sequenceNumber());
             if (view != null) {
                 views.put(channel, view);
@@ -238,7 +239,7 @@ public final class DeletedWork {
                 });
             }
         }
-        if (editsBehindHandles()) {
+        if (editsBehindHandles() || !shown.isEmpty()) {
             findDetached(before);
         }
     }
@@ -253,7 +254,8 @@ public final class DeletedWork {
             erased.addAll(targets);
         }));
         renew();
-        for (Channel channel : withTargets(erased)) {
+        List<Channel> unlinked = withTargets(erased);
+        for (Channel channel : unlinked) {
             if (channel.pendingCount() > 0 && isDetached(channel) && !returns.has(channel)) {
                 for (PendingOp.Edit edit : pending(channel)) {
                     if (!edit.automatic()) {
@@ -263,6 +265,7 @@ public final class DeletedWork {
                 returns.complete(channel);
             }
         }
+        shown.update(unlinked, this::isDetached);
     }
 
     private void found(PendingOp.Edit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {
