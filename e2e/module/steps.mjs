@@ -73,6 +73,8 @@ const copies = [Tree.copy(card), Tree.copy(card, board.done), Tree.copy(card, bo
 assert.equal(new Set([card, ...copies].flatMap((each) => [each.id, each.text.url])).size, 10);
 assert.throws(() => Tree.copy(card, board.done, 3), /index 3 is not in an array of size 2/);
 assert.throws(() => Tree.copy(card, board, "unknown"), /no field "unknown"/);
+assert.throws(() => board.done.insertAtEnd({ x: 0, text }), /store its handle/);
+await assert.rejects(service.client("Ada").revert("board", [], "a digest"), /options must be an object, was "a digest"/);
 assert.throws(() => Tree.copy(board), /is not in an array/);
 assert.throws(() => Tree.copy(new Card({ x: 0, text: text.handle })), /inserted into a tree/);
 ada.undo();

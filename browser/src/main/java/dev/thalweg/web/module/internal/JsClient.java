@@ -480,6 +480,8 @@ public final class JsClient {
     /* The service checks the arguments, so that pages need not download that code. */
     private JSPromise<Object> request(HistoryRequest request, JSObject id, JSObject options, JSObject arguments) {
         return JsPromises.<JsonObject>start(options, outcome -> {
+            // A digest in their place must not become a restore that nobody has confirmed.
+            Js.requireOptions(options);
             // A write gets a new token, which has the user's present rights.
             DocumentService open = request.reads() ? live.find(DocumentUrl.of(Js.text(id, "id"), endpoint)) : null;
             JsonObject values = (JsonObject) Js.value(arguments, "arguments");

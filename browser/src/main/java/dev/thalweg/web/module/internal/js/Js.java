@@ -225,6 +225,13 @@ public final class Js {
         }
     }
 
+    /** Requires an object of options, unless there are none. */
+    public static void requireOptions(JSObject options) {
+        if (!absent(options) && kind(options) != JSON) {
+            throw unfit(options, "options", "an object");
+        }
+    }
+
     private static IllegalArgumentException unfit(JSObject value, String what, String wanted) {
         return new IllegalArgumentException(what + " must be " + wanted + ", was " + shown(value));
     }

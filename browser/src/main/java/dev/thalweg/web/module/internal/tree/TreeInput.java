@@ -182,6 +182,9 @@ final class TreeInput {
     private static int shape(JSObject value) {
         int shape = classify(value);
         if (shape == INSTANCE) {
+            if (!Js.absent(Js.member(value, "handle"))) {
+                throw new IllegalArgumentException("a tree cannot contain a data structure; store its handle");
+            }
             throw new IllegalArgumentException("a value in a tree must be a leaf, a node, a plain object or an"
                     + " iterable, was an instance of " + Js.shown(Js.member(Js.member(value, "constructor"), "name")));
         }
