@@ -87,7 +87,10 @@ final class EnvelopeReader {
     }
 
     private @Nullable Envelope edit(JsonObject metadata) throws ProtocolException {
-        if ((prefix == null || !skip(prefix)) && !addresses()) {
+        // In JavaScript, equals is native, while startsWith is a loop.
+        if (prefix != null && text.substring(at, Math.min(text.length(), at + prefix.length())).equals(prefix)) {
+            at += prefix.length();
+        } else if (!addresses()) {
             return null;
         }
         contents = value(contents);

@@ -8,13 +8,18 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.internal.SummaryBuilder;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,10 +44,10 @@ final class DirectorySummary {
 
     static SummaryNode.Tree write(DirectoryNode root) {
         DirectorySummary summary = new DirectorySummary();
-        JsonObject content = summary.directory(root);
-        JsonObject header = JsonObject.builder().put("blobs", JsonArray.ofStrings(summary.names))
-                .put("content", content).build();
-        return summary.blobs.text(HEADER, header.toJson()).build();
+        RawJson content = summary.directory(root);
+        JsonWriter header = new JsonWriter().beginObject().name("blobs").value(JsonArray.ofStrings(summary.names))
+                .name("content").raw(content).endObject();
+        return summary.blobs.text(HEADER, header.toString()).build();
     }
 
     /** Returns a kernel with the state of a summary. */
@@ -61,48 +66,54 @@ final class DirectorySummary {
         return kernel;
     }
 
-    private JsonObject directory(DirectoryNode node) {
-        JsonObject.Builder directory = JsonObject.builder().put("ci", JsonObject.builder()
-                .put("csn", node.createdAt).put("ccIds", JsonArray.ofStrings(List.copyOf(node.creators))).build());
-        Map<String, JsonValue> values = node.values.sequenced();
-        if (!values.isEmpty()) {
-            directory.put(STORAGE, storage(node, values));
+    private RawJson directory(DirectoryNode node) {
+        JsonWriter out = new JsonWriter().beginObject().name("ci").beginObject().name("csn").number(node.createdAt)
+                .name("ccIds").value(JsonArray.ofStrings(List.copyOf(node.creators))).endObject();
+        if (!node.values.sequenced().isEmpty()) {
+            storage(node, out.name(STORAGE));
         }
         if (!node.children.isEmpty()) {
-            directory.put(SUBDIRECTORIES, subdirectories(node));
+            subdirectories(node, out.name(SUBDIRECTORIES));
         }
-        return directory.build();
+        return new RawJson(out.endObject().toString());
     }
 
-    private JsonObject storage(DirectoryNode node, Map<String, JsonValue> values) {
-        Map<String, JsonValue> small = new LinkedHashMap<>();
-        values.forEach((key, value) -> {
-            if (value.toJson().length() >= MIN_SEPARATE_LENGTH) {
-                addBlob(node, key, value);
+    private void storage(DirectoryNode node, JsonWriter out) {
+        Map<String, JsonValue> values = node.values.sequenced();
+        Set<String> large = new HashSet<>();
+        out.beginObject();
+        for (String key : JavaScriptOrder.of(values.keySet())) {
+            RawJson value = RawJson.of(Objects.requireNonNull(values.get(key)));
+            if (value.text().length() >= MIN_SEPARATE_LENGTH) {
+                large.add(key);
             } else {
-                small.put(key, value);
+                PlainValue.write(out, key, value);
             }
-        });
-        JsonObject.Builder storage = JsonObject.builder();
-        for (String key : JavaScriptOrder.of(small.keySet())) {
-            storage.put(key, PlainValue.wrap(small.getOrDefault(key, JsonObject.EMPTY)));
         }
-        return storage.build();
+        out.endObject();
+        if (!large.isEmpty()) {
+            // Their blobs are numbered in the order of insertion.
+            values.forEach((key, value) -> {
+                if (large.contains(key)) {
+                    addBlob(node, key, value);
+                }
+            });
+        }
     }
 
     /* Fluid writes the last subdirectory first, which determines the numbers of the blobs. */
-    private JsonObject subdirectories(DirectoryNode node) {
+    private void subdirectories(DirectoryNode node, JsonWriter out) {
         List<DirectoryNode> children = new ArrayList<>(node.children.values());
-        Map<String, JsonObject> written = new LinkedHashMap<>();
+        Map<String, RawJson> written = new HashMap<>();
         for (int i = children.size() - 1; i >= 0; i--) {
             DirectoryNode child = children.get(i);
             written.put(child.name, directory(child));
         }
-        JsonObject.Builder subdirectories = JsonObject.builder();
+        out.beginObject();
         for (String name : JavaScriptOrder.of(node.children.keySet())) {
-            subdirectories.put(name, written.getOrDefault(name, JsonObject.EMPTY));
+            out.name(name).raw(Objects.requireNonNull(written.get(name)));
         }
-        return subdirectories.build();
+        out.endObject();
     }
 
     private void addBlob(DirectoryNode node, String key, JsonValue value) {

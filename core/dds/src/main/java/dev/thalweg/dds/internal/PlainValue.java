@@ -3,7 +3,9 @@ package dev.thalweg.dds.internal;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 import dev.thalweg.json.internal.Fault;
 
 /** The wrapper around each value of a map or directory in Fluid's operations and summaries. */
@@ -18,6 +20,11 @@ public final class PlainValue {
     /** Wraps a value. */
     public static JsonObject wrap(JsonValue value) {
         return JsonObject.of("type", PLAIN_TYPE, "value", value);
+    }
+
+    /** Writes a member with a wrapped value whose text is known. */
+    public static JsonWriter write(JsonWriter out, String key, RawJson value) {
+        return out.name(key).beginObject().name("type").string(PLAIN).name("value").raw(value).endObject();
     }
 
     /**

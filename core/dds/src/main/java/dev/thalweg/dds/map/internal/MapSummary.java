@@ -6,13 +6,16 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.internal.SummaryBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The summary format of a map, the same as Fluid's. The blob {@code header} contains
@@ -32,30 +35,26 @@ public final class MapSummary {
     static SummaryNode.Tree write(Map<String, JsonValue> values) {
         SummaryBuilder blobs = new SummaryBuilder();
         List<String> names = new ArrayList<>();
-        JsonObject.Builder content = JsonObject.builder();
+        JsonWriter content = new JsonWriter().beginObject();
         int blobLength = 0;
         for (String key : JavaScriptOrder.of(values.keySet())) {
-            JsonValue value = values.get(key);
-            if (value == null) {
-                throw new IllegalStateException("no value for " + key);
-            }
-            int length = value.toJson().length();
+            RawJson value = RawJson.of(Objects.requireNonNull(values.get(key)));
+            int length = value.text().length();
             if (length >= MIN_SEPARATE_LENGTH) {
-                addBlob(blobs, names, JsonObject.of(key, PlainValue.wrap(value)));
+                addBlob(blobs, names, PlainValue.write(new JsonWriter().beginObject(), key, value));
                 continue;
             }
             blobLength += WRAPPER + length;
             if (blobLength > MAX_BLOB_LENGTH) {
-                addBlob(blobs, names, content.build());
-                content = JsonObject.builder();
+                addBlob(blobs, names, content);
+                content = new JsonWriter().beginObject();
                 blobLength = 0;
             }
-            content.put(key, PlainValue.wrap(value));
+            PlainValue.write(content, key, value);
         }
-        JsonObject header = JsonObject.builder().put("blobs", JsonArray.ofStrings(names))
-                .put("content", content.build())
-                .build();
-        return blobs.text(HEADER, header.toJson()).build();
+        JsonWriter header = new JsonWriter().beginObject().name("blobs").value(JsonArray.ofStrings(names))
+                .name("content").raw(new RawJson(content.endObject().toString())).endObject();
+        return blobs.text(HEADER, header.toString()).build();
     }
 
     /**
@@ -78,10 +77,10 @@ public final class MapSummary {
         return values;
     }
 
-    private static void addBlob(SummaryBuilder blobs, List<String> names, JsonObject content) {
+    private static void addBlob(SummaryBuilder blobs, List<String> names, JsonWriter content) {
         String name = "blob" + names.size();
         names.add(name);
-        blobs.text(name, content.toJson());
+        blobs.text(name, content.endObject().toString());
     }
 
     private static JsonObject content(SummaryNode.Tree summary, String name) throws ProtocolException {
