@@ -31,7 +31,7 @@ public final class Lineage {
     static final Lineage COMPARISON = new Lineage(null, true);
 
     private final Map<SharedObject<?, ?>, SharedTree> trees = new HashMap<>();
-    private final Map<TreeNode, TreeNode> earlierByFollowing = new IdentityHashMap<>();
+    private final IdentityHashMap<TreeNode, TreeNode> earlierByFollowing = new IdentityHashMap<>();
     private final Map<SharedObject<?, ?>, List<Survivors>> sequences = new HashMap<>();
     private final @Nullable String unknownBecause;
     private final boolean comparesOnly;
@@ -111,7 +111,7 @@ public final class Lineage {
         if (following == null) {
             return null;
         }
-        Map<TreeNode, TreeNode> nodes = new IdentityHashMap<>();
+        IdentityHashMap<TreeNode, TreeNode> nodes = new IdentityHashMap<>();
         pair(following.root(), present.root(), (node, now) -> {
             TreeNode then = earlierByFollowing.get(node);
             if (then != null) {
