@@ -135,7 +135,9 @@ public final class CatchUpBenchmark implements Callable<Integer> {
     }
 
     private static List<String> java(String url, Task task) {
-        return List.of(System.getProperty("java.home") + File.separator + "bin" + File.separator + "java", HEAP, "-cp",
+        // Logback would print that two services on the class path have a configuration file.
+        return List.of(System.getProperty("java.home") + File.separator + "bin" + File.separator + "java", HEAP,
+                "-Dlogback.statusListenerClass=ch.qos.logback.core.status.NopStatusListener", "-cp",
                 System.getProperty("java.class.path"), JvmReader.class.getName(), url, task.documentId(),
                 String.valueOf(task.sequenceNumber()), String.valueOf(task.keys()));
     }
