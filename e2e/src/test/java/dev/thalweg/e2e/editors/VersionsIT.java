@@ -138,7 +138,7 @@ class VersionsIT extends OrderForms {
         from.selectOption(first);
         to.selectOption(second);
         List<String> differences = List.of("Gate side Added: “north”", "Spending limit Removed: 9 Added: 7.50",
-                "Lines Added: “<b>file”", "Quantity of “<b>file” Added: 1", "Quantity of Lines 2 Removed: 1 Added: 3",
+                "Lines Added: “<b>file”", "Quantity of “<b>file” Added: 1", "Quantity of “saw” Removed: 1 Added: 3",
                 "Priority Removed: “Can wait” Added: “Pressing”", "Notes Do ring first", "Text Deliver in MayJune");
         yields("differences()", differences);
         Axe.findsNothingSerious(page, "comparison");
