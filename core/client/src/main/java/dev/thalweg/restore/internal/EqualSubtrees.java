@@ -17,7 +17,7 @@ final class EqualSubtrees {
     private final TreeMatch match;
     private final TreeNode presentRoot;
     /* The tops of the subtrees of both states, each by the other one. */
-    private final Map<TreeNode, TreeNode> tops = new IdentityHashMap<>();
+    private final IdentityHashMap<TreeNode, TreeNode> tops = new IdentityHashMap<>();
     /* The present nodes without a match, by type and identifier. Null for an identifier that several have. */
     private @Nullable Map<Object, @Nullable TreeNode> identified;
 
