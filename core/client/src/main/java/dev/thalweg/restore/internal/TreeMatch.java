@@ -28,10 +28,10 @@ final class TreeMatch {
     private final TreeSchema schema;
     private final Map<String, List<String>> identifiersByType = new HashMap<>();
     /* The earlier leaves that get another value, because the target of their handle has been removed. */
-    private final Map<TreeNode, JsonValue> replaced = new IdentityHashMap<>();
-    private final Map<TreeNode, TreeNode> present = new IdentityHashMap<>();
-    private final Map<TreeNode, Boolean> taken = new IdentityHashMap<>();
-    private final Map<TreeNode, Boolean> withMatches = new IdentityHashMap<>();
+    private final IdentityHashMap<TreeNode, JsonValue> replaced = new IdentityHashMap<>();
+    private final IdentityHashMap<TreeNode, TreeNode> present = new IdentityHashMap<>();
+    private final IdentityHashMap<TreeNode, Boolean> taken = new IdentityHashMap<>();
+    private final IdentityHashMap<TreeNode, Boolean> withMatches = new IdentityHashMap<>();
 
     /**
      * @param known  the present nodes by the earlier ones according to the log, or null without one
