@@ -105,8 +105,13 @@ public final class SizeReport implements Callable<Integer> {
         for (Weight weight : weights) {
             out.append(String.format(Locale.ROOT, "| %s | %s | %.1f | %.1f | %.1f | %s |%n", weight.bundle().name(),
                     weight.bundle().target(), weight.raw() / 1e3, weight.gzip() / 1e3, weight.brotli() / 1e3,
-                    weight.bundle().limit() == 0 ? "–" : weight.bundle().limit() / 1000 + " kB"));
+                    kilobytes(weight.bundle().limit())));
         }
         return out.toString();
+    }
+
+    /** Rounds a limit like the sizes beside it, so that a program within its limit never seems to exceed it. */
+    private static String kilobytes(long limit) {
+        return limit == 0 ? "–" : String.format(Locale.ROOT, "%.1f kB", limit / 1e3);
     }
 }
