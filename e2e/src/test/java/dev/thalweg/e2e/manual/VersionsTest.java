@@ -14,6 +14,9 @@ import org.junit.jupiter.api.Test;
 class VersionsTest {
     private static final String RELEASE = Repository.VERSION.replace("-SNAPSHOT", "");
 
+    /** Users copy it, and build it with the packages of a release. */
+    private static final Path FIRST_FORM = Repository.ROOT.resolve("samples/first-form/pom.xml");
+
     private static final Pattern IN_POM = Pattern
             .compile("(?:<artifactId>thalweg[\\w-]*</artifactId>\\s*<version>|<thalweg\\.version>)([^$<]+)<");
     private static final Pattern IN_PAGE = Pattern
@@ -24,7 +27,8 @@ class VersionsTest {
         List<Path> poms = Repository.filesEndingWith("pom.xml");
         assertThat(poms).hasSizeGreaterThan(40);
         for (Path pom : poms) {
-            assertThat(versions(IN_POM, pom)).as(pom.toString()).isSubsetOf(Repository.VERSION);
+            assertThat(versions(IN_POM, pom)).as(pom.toString())
+                    .isSubsetOf(pom.equals(FIRST_FORM) ? RELEASE : Repository.VERSION);
         }
         assertThat(versions(IN_POM, Repository.ROOT.resolve("samples/customers/pom.xml"))).isNotEmpty();
     }
@@ -45,7 +49,8 @@ class VersionsTest {
                 assertThat(versions(IN_POM, page)).as(page.toString()).isSubsetOf(RELEASE);
             }
         }
-        for (String page : List.of("README.md", "docs/install.md", "docs/tutorial.md", "docs/shared-page.md")) {
+        for (String page : List.of("README.md", "docs/install.md", "docs/tutorial.md", "docs/shared-page.md",
+                "samples/first-form/README.md", "samples/first-form/pom.xml")) {
             assertThat(versions(IN_PAGE, Repository.ROOT.resolve(page))).as(page).containsOnly(RELEASE);
         }
     }

@@ -1,0 +1,1 @@
+create table if not exists offers (id varchar primary key, owner varchar not null, title varchar not null);
