@@ -18,16 +18,13 @@ import picocli.CommandLine.Option;
 @Command(name = "breadth", mixinStandardHelpOptions = true, sortOptions = false, description = {
     "Times each feature at a usual size and at ten times that size, beside Fluid's client, Yjs and Loro. Needs Linux."})
 public final class BreadthBenchmark implements Callable<Integer> {
-    private static final Path OVERVIEW = Path.of("docs", "performance.md");
-    private static final int WORST = 10;
-
     @Option(names = "--only", paramLabel = "REGEX", description = "Only the rows whose names contain a match, for example 'npm: map: delete'.")
     private Pattern wanted = Pattern.compile("");
 
     @Option(names = "--rounds", paramLabel = "N", defaultValue = "3", description = "Warm runs at each size (${DEFAULT-VALUE}).")
     private int rounds;
 
-    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/breadth.md, and its ten worst rows into docs/performance.md.")
+    @Option(names = "--write", paramLabel = "FILE", description = "Also write the table into this page, for example tools/bench/breadth.md.")
     private @Nullable Path page;
 
     private final List<Row> rows = new ArrayList<>();
@@ -49,12 +46,11 @@ public final class BreadthBenchmark implements Callable<Integer> {
             throw new IllegalArgumentException("--only " + wanted + " matches no row of tools/bench/breadth.md");
         }
         Gaps gaps = new Gaps(peers);
-        String table = gaps.table(rows, rows.size());
+        String table = gaps.table(rows);
         System.out.print(table);
         if (page != null) {
             String command = "./dev bench breadth" + (wanted.pattern().isEmpty() ? "" : " --only '" + wanted + "'");
             Page.replace(page, "breadth", command, table);
-            Page.replace(OVERVIEW, "breadth", command, gaps.table(rows, WORST));
         }
         return 0;
     }

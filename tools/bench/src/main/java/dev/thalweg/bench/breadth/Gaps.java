@@ -28,9 +28,9 @@ final class Gaps {
         this.peers = peers;
     }
 
-    /** Returns a table of the rows with the largest gaps, beginning with the worst. */
-    String table(List<Row> rows, int limit) {
-        return rows.stream().sorted(Comparator.comparingDouble((Row row) -> gap(row).factor()).reversed()).limit(limit)
+    /** Returns a table of the rows, beginning with the largest gap. */
+    String table(List<Row> rows) {
+        return rows.stream().sorted(Comparator.comparingDouble((Row row) -> gap(row).factor()).reversed())
                 .map(this::line).collect(Collectors.joining("", HEADER, ""));
     }
 

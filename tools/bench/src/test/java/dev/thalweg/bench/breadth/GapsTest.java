@@ -18,7 +18,7 @@ class GapsTest {
     private static String line(String... peers) {
         List<Row> rows = Arrays.stream(peers).map(peer -> peer.split(" ", 2))
                 .map(peer -> row(peer[0], "tree", "append n cards", peer[1])).toList();
-        return new Gaps(rows).table(List.of(row("Thalweg", "tree", "append n cards", "timed 50 100 400")), 1).lines()
+        return new Gaps(rows).table(List.of(row("Thalweg", "tree", "append n cards", "timed 50 100 400"))).lines()
                 .toList().getLast();
     }
 
