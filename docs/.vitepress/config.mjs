@@ -22,7 +22,7 @@ const sidebar = [
     page("7. Add roles", "tutorial/roles"),
     page("8. Check and read edits", "tutorial/rules"),
     page("9. Deploy the application", "tutorial/deploy"),
-    page("10. Release a new version", "schema-changes"),
+    page("10. Add a field", "tutorial/field"),
   ], false),
   section("Guides", [
     section("Basics", [
@@ -56,10 +56,11 @@ const sidebar = [
       page("Build a board", "board"),
       page("AG Grid", "ag-grid"),
       page("An application with many documents", "many-documents"),
-      page("Offline and stores", "offline"),
+      page("Work offline", "offline"),
       page("Attachments", "attachments"),
-      page("Viewers and lost access", "permissions"),
-      page("Rejected edits and locks", "rejected-edits"),
+      page("Presence and signals", "presence"),
+      page("Undo", "undo"),
+      page("Rejected edits and permissions", "rejected-edits"),
     ], true),
     section("Text editors", [
       page("Tiptap", "editors/tiptap"),
@@ -88,6 +89,7 @@ const sidebar = [
       page("Withhold and erase history", "erasure"),
       page("Records and JSON in Java", "values"),
       page("One schema for Java and TypeScript", "typescript-schema"),
+      page("Release a new version", "schema-changes"),
       page("Test without a server", "testing"),
     ], true),
     section("Without Spring", [
@@ -146,7 +148,6 @@ const sidebar = [
       page("SharedTree", "reference/tree"),
       page("Offline work", "reference/offline"),
       page("Rejections", "reference/rejected-edits"),
-      page("New releases", "reference/releases"),
       page("Editors", "reference/editors"),
       page("Bindings for other editors", "reference/bindings"),
       page("Elements", "reference/elements"),

@@ -68,7 +68,8 @@ const NO_CLIENT = { open: () => Promise.reject(new Error("useDocument needs a <T
  * schema and options of the first.
  *
  * It is closed a second after the last of them has unmounted, but stays open while it has edits, uploads or images on their way. It also
- * stays open for returned work that is not dismissed, unless a store keeps that work and the page has no `thalweg-status`.
+ * stays open for returned work that is not dismissed, unless a store keeps that work and the page has no `thalweg-status`. Meanwhile this
+ * hook reuses the document, but only for the same user.
  *
  * If the document must be loaded again, the component renders with the new container: see `Status.replaced`. If it cannot be opened, the
  * error goes to the nearest error boundary: see {@link useRetry}. Without that hook, this one tries again if the boundary is reset more

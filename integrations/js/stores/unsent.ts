@@ -62,6 +62,8 @@ export async function unsentDocuments(client: ThalwegClient, options: UnsentOpti
  * once the client knows its user from `userId` or a token, or if the browser was offline during this call. A tab that has crashed, or that
  * uses neither hooks, forms nor elements, is noticed only at the next reconnect. Dismissing a notice of the status keeps the work.
  *
+ * With esbuild, pass `--splitting`. Otherwise this function adds `thalweg/local` to the bundle, although only local-first documents need it.
+ *
  * @param client from the module, such as `thalweg/app`, with which the documents were edited
  * @param options `signal` ends the attempt, by default after 30 seconds, and the promise then resolves
  * @returns the documents that {@link unsentDocuments} still lists. If there are none, `clearStore` loses nothing

@@ -10,7 +10,8 @@ public sealed interface EditOutcome {
     record Saved() implements EditOutcome {}
 
     /**
-     * The edit was rejected, was late, or another user has deleted its place.
+     * The edit was rejected by a rule or because of the token, was late, or another user has deleted its place. A
+     * transaction that requires a deleted node counts as an edit in a deleted place.
      *
      * @param reason a description for people, such as the text of a rule
      * @param code   that of a late edit, such as {@code late-removal}; {@code place-deleted}; or the one that a rule has named.

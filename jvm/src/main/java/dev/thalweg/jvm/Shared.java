@@ -67,6 +67,9 @@ public interface Shared<T> extends AutoCloseable {
      * pending fail with a {@link ServiceException}. On the client's own thread, returns before that is done. Clients of an
      * embedded service wait for up to 30 seconds.
      *
+     * <p>This method does not throw for a draft or a detached document. Nor does it throw if the client or the embedded
+     * service was closed first: lost edits are then logged, and {@link #closed} fails.
+     *
      * @throws ServiceException if an edit of a document is neither at the service nor in a store on the device, and no
      *                          listener, {@code synced} or {@code submit} has reported that. The document is closed
      *                          nevertheless. On the client's own thread, {@link #closed} fails instead

@@ -33,6 +33,8 @@ public interface SharedDocument<T> extends Shared<T> {
      * work, and fails neither {@link #synced} nor {@link #close}, unless the future was cancelled or has timed out. A removal is
      * checked against the edits of others even if it repeats one that was returned. A local-first document returns no edits.
      *
+     * <p>If the job closes the document while the edit is pending, {@link #close} throws, unless a store has the edit.
+     *
      * @param edits if it throws, so does this method, and the document has none of its edits
      * @return waits while there is no connection, and while the service defers the edit. It fails with a
      *         {@link ServiceException} if the edit cannot be sent: with the code 403 if the document has become read-only,
