@@ -38,6 +38,13 @@ class TextRulesTest {
 
     private static final Pattern FIGURE = Pattern.compile("\\d+(?:[.,]\\d+)*");
 
+    /**
+     * Hexadecimal digits and letters, except in a UUID, a decimal such as {@code 1e999999999}, or an address. Another
+     * project may have no releases, so a page can name "Levee's commit 7c2e100".
+     */
+    private static final Pattern COMMIT = Pattern
+            .compile("(?<![\\w/#-])(?<!'s commit\\s)(?!\\d+(?:e\\d+)?\\b|[a-f]+\\b)[0-9a-f]{7,40}(?![\\w-])");
+
     @Test
     void relativeLinksInMarkdownResolve() throws IOException {
         List<String> broken = new ArrayList<>();
@@ -71,6 +78,29 @@ class TextRulesTest {
 
     private static List<String> figures(String text) {
         return FIGURE.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    /** A reader cannot tell which of two commits is earlier. */
+    @Test
+    void theManualNamesNoCommits() throws IOException {
+        List<String> named = new ArrayList<>();
+        for (Path page : filesEndingWith(".md")) {
+            if (page.startsWith(ROOT.resolve("docs"))) {
+                commits(withoutFencedCode(page)).forEach(commit -> named.add(ROOT.relativize(page) + ": " + commit));
+            }
+        }
+        assertThat(named).as("commits; name a release by its number, or move the fact to CHANGELOG.md").isEmpty();
+    }
+
+    @Test
+    void numbersAndWordsAreNoCommits() {
+        assertThat(commits("Up to 36d8e4bc, `d390a26`: 2147483647, 1e999999999, defaced, fc1db2e8-0a00-11ee, "
+                + "Levee's commit 7c2e100."))
+                .containsExactly("36d8e4bc", "d390a26");
+    }
+
+    private static List<String> commits(String text) {
+        return COMMIT.matcher(text).results().map(MatchResult::group).toList();
     }
 
     @Test
