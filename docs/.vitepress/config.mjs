@@ -107,6 +107,10 @@ const sidebar = [
       page("Peer to peer", "peers"),
       page("Cloudflare Workers and Deno", "edge"),
       page("Replication between nodes", "replication"),
+      page("CRDTs", "replication/crdts"),
+      page("Key-value store", "replication/key-value-store"),
+      page("Event sourcing", "replication/event-sourcing"),
+      page("Replica logs", "replication/replica-logs"),
     ], true),
   ]),
   section("Operate the service", [
@@ -158,6 +162,7 @@ const sidebar = [
       page("Word files", "reference/word"),
       page("Redlines", "reference/redlines"),
       page("AI agents", "reference/agents"),
+      page("The service", "reference/service"),
       page("Embedded service", "reference/embedded"),
       page("Managing documents", "reference/managing"),
       page("Erasure", "reference/erasure"),
@@ -175,6 +180,7 @@ const sidebar = [
   ]),
   section("Internals", [
     page("Architecture", "architecture"),
+    page("Design decisions", "decisions"),
     page("Rare and minor faults", "specifications/rare-faults"),
     section("Specifications", [
       page("Wire format", "specifications/wire"),
@@ -200,16 +206,6 @@ const sidebar = [
       page("Linked documents", "specifications/linked-documents"),
       page("Table and routes of the inbox", "specifications/inbox"),
       page("Schemas", "specifications/schemas"),
-    ], true),
-    section("Design decisions", [
-      page("Service documents", "decisions/service-documents"),
-      page("Summaries", "decisions/summaries"),
-      page("Data structures", "decisions/data-structures"),
-      page("Service", "decisions/service"),
-      page("Local-first documents", "decisions/local-first"),
-      page("Replication between nodes", "decisions/replication"),
-      page("Browser programs", "decisions/browser"),
-      page("Demo, samples and tests", "decisions/tests"),
     ], true),
   ]),
 ];

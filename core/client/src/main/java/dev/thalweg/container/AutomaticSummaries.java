@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  * A summary policy that writes summaries after a number of operations, after some time, or when nobody edits. Only one
  * client of the document does so at a time. Times are in milliseconds.
  *
+ * <p>With {@link #DEFAULT}, the elected client writes a summary after 100 operations, after 60 seconds, or after 30
+ * seconds without an edit, as Fluid's clients do, plus a random delay of up to 5 seconds. It pauses while a client of
+ * the type {@code summarizer} is connected, which is the second connection of Fluid's elected client. A client whose
+ * program has asked for summaries also writes them while the service does.
+ *
  * @param maxOperations the number of operations since the last summary after which one is due
  * @param maxMillis     the maximum time between the first of these operations and the summary
  * @param idleMillis    the time without operations after which a summary is due

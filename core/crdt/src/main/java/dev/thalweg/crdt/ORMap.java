@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * ({@link Resettable}) or maps. A key exists while its value has content. Removing a key resets its value as far as the
  * replica has seen it; concurrent changes of the value remain, without the removed content.
  *
+ * <p>The values share the causal context of the map. Deltas can arrive in any order and need no buffering, because a
+ * causal context is a set of ranges instead of a version vector. Unlike in a {@link HidingMap}, a removed key takes no
+ * memory, and starts with an empty value when it is added again.
+ *
  * @param <V> the type of the values
  */
 public final class ORMap<V extends Causal<V>> extends Causal<ORMap<V>> {

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <V> the type of the lattice
  */
+/*
+ * A reset removes the part of a replica completely or not at all. To get 1 in the example, every change would need its
+ * own dot, or every removed key a baseline. Both would grow with the history.
+ */
 public final class Resettable<V extends Lattice<V>> extends Causal<Resettable<V>> {
     private final Reader<V> reader;
 

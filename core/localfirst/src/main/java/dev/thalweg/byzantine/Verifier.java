@@ -3,6 +3,11 @@ package dev.thalweg.byzantine;
 import dev.thalweg.platform.Outcome;
 
 /** Checks Ed25519 signatures (RFC 8032). */
+/*
+ * All implementations agree on the signatures of honest authors, but RFC 8032 permits two verification equations, which
+ * can differ for specially crafted signatures. The JVM and WebCrypto both have the equation without the cofactor. Check
+ * that for a third platform.
+ */
 @FunctionalInterface
 public interface Verifier {
     /** The length of a public key in bytes. */

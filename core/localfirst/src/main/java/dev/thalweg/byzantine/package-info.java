@@ -6,6 +6,14 @@
  * converge.
  *
  * <p>Keys and signatures come from the platform through {@code Signer} and {@code Verifier}. Built on {@code eventgraph}.
+ *
+ * <p>If an author signs two entries with the same number, both branches are kept, because honest peers may have built
+ * on either. Further entries of that author are accepted for the same reason. The application decides whom to exclude,
+ * with the proof of equivocation.
+ */
+/*
+ * Such a proof makes SignedReplica rebuild the document once. Naming agents by hash from the beginning would avoid
+ * that, but each entry would then be an agent of its own, and all texts would be stored less compactly.
  */
 @NullMarked
 package dev.thalweg.byzantine;

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All peers are trusted: each may write any key and mark any peer as departed.
  *
+ * <p>Removed entries, and those of peers that have left, are kept as tombstones until their lifetime is over. So a
+ * store needs a lifetime to stay small. {@code EphemeralLimits.maxAhead} rejects the timestamps of clocks that run
+ * ahead.
+ *
  * <p>Not thread-safe.
  */
 /*

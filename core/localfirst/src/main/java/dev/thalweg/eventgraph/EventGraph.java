@@ -19,6 +19,12 @@ import java.util.TreeMap;
  *
  * <p>The operations of the events are stored in an {@code OperationLog}.
  */
+/*
+ * A replica accepts an event only after the previous event of the same agent, even if the event does not depend on it.
+ * So version vectors are exact, every event is sent once, and gaps are detected. An agent whose history has branches,
+ * for example after a file was copied, is still valid if it numbers all its events in one sequence. Other
+ * implementations, such as diamond-types, accept an event as soon as its parents are there.
+ */
 public final class EventGraph {
     /** The largest number of events in a graph. */
     public static final int MAX_EVENTS = 1 << 28;

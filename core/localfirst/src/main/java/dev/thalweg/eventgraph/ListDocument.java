@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * live (ListElements), and so only on the events.
  *
  * Positions in events refer to the slots, indexes to the list. SlotOrder converts between them.
+ *
+ * So lists converge for the same reason as texts, and need no other data structure. A deletion does not affect the slot
+ * of a concurrent move, which is why the element stays.
  */
 public final class ListDocument extends AbstractEventDocument<List<ListChange>> {
     private final Items<ListSlot> slots;

@@ -13,6 +13,15 @@ import java.util.Map;
  * stays deleted if another agent deleted it, too. Concurrent edits win as well, because a restored slot keeps the time
  * of the original. Undoing a move never deletes an element.
  */
+/*
+ * With the current time, a restored slot would win over concurrent edits that the user has not seen. With the time of
+ * the original, any edit by an agent that had seen the old value is later. The slot also refers to the original
+ * element, so a restored element keeps the moves and changes that others have made meanwhile. If another agent has set
+ * an element, undoing its insertion does not delete it.
+ *
+ * An event can refer only to events that its author had seen, so nobody can create old timestamps for elements that do
+ * not exist.
+ */
 public final class ListUndoManager extends UndoManager<List<ListChange>> {
     private static final int MAX_SCANNED = 32;
 

@@ -13,6 +13,11 @@ import java.util.TreeMap;
  * <p>Edits of other agents have priority: a cell keeps the value that another agent wrote since, and a row stays as
  * long as it has such a cell. If another agent has inserted a deleted row again, undo does not restore its old cells.
  */
+/*
+ * All events are retained, so an undo marks events as not counting, and the row is computed from the others with their
+ * original timestamps. An undo refers to events of its own author by number, so nobody can undo the edits of another
+ * agent. Only undo takes time in proportion to the history of a row.
+ */
 public final class TableUndoManager extends UndoManager<List<RowChange>> {
     private static final int MAX_GAP = 32;
 

@@ -19,6 +19,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe.
  */
+/*
+ * Events and positions count UTF-16 code units, as Java and JavaScript do. Counting code points would require a
+ * conversion of every position, at a cost that grows with the text. A surrogate pair is two events of one run, and
+ * remote operations that would split one are rejected.
+ *
+ * The data that Walker needs for a merge is temporary. Between merges, a document has only its text and its events, so
+ * it loads as fast as its file can be read, and costs little memory.
+ */
 public final class TextDocument extends AbstractEventDocument<TextChange> {
     /** The default limit for pending events, in units of text. */
     public static final int DEFAULT_WAITING = 1 << 22;

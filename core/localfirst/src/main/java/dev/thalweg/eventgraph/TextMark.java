@@ -18,6 +18,14 @@ import java.util.Objects;
  * @param name the name of the property
  * @param value the value, or JSON null to remove the property
  */
+/*
+ * The anchors alone decide whether inserted text is marked, so marks need no rules for their expansion. Deleted
+ * characters keep their place in the order of all characters, so anchors at them remain valid.
+ *
+ * New text goes before any deleted characters at its place, so it would become part of a link whose last letter was
+ * deleted. Peritext looks for a better position among the deleted characters. RichText.insert instead adds one
+ * correcting event for each affected mark. Text that is inserted directly through TextDocument gets none.
+ */
 public record TextMark(TextCursor start, TextCursor end, String name, JsonValue value) {
     /**
      * Checks name and value.

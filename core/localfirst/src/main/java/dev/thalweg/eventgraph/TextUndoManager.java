@@ -10,6 +10,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Restoring text inserts a copy of it. The manager maps copies to originals, so that any number of steps can be
  * undone and redone.
+ *
+ * <p>Restored text therefore counts as written by the agent that undid the deletion, and positions that other users had
+ * inside the deleted text are next to the copy.
+ */
+/*
+ * Bringing back the deleted characters themselves would need a new kind of event, which every replica would have to
+ * count. Text that two agents have deleted is restored by neither, because each would undo the other's edit.
  */
 public final class TextUndoManager extends UndoManager<TextChange> {
     private final TextDocument document;

@@ -23,6 +23,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A document of a service that uses Socket.IO and REST. */
+/*
+ * Requests are plain GET and POST, which are easy to inspect. Fluid's client puts the method into the body of a POST,
+ * to avoid CORS preflights; Tinylicious, Routerlicious and Thalweg accept both. Browsers cache a preflight for each
+ * URL, which the service permits for a day, and the only request that an opening waits for has the same URL each time.
+ *
+ * - For `commits?count=1&sha=DOCUMENT&contents=1`, Thalweg's service adds the tree of the summary and up to 1 MiB of
+ *   the messages after it, and says whether there are more. A packed summary omits paths and ids, which would take more
+ *   bytes than the cards of a board. To open a point, a client first asks for its summary, and then adds `last=POINT`.
+ * - For `?recursive=1&blobs=1`, it adds the content of blobs of up to 64 KiB each and 16 MiB in total, and of larger
+ *   ones of data structures while the total is within 2 MiB. A long text thus needs no further request, and no base64,
+ *   which compresses badly. Other services ignore `contents` and `blobs`, so the driver requests these parts
+ *   separately.
+ * - The WebSocket is opened meanwhile. To Thalweg's service, the driver sends `connect_document` without waiting for
+ *   the answer to Socket.IO's `40`, which Socket.IO's own server does not accept. Counting the TCP handshake, but not
+ *   TLS, the contents arrive after two round trips, and the client has joined after three. Blobs that are not included
+ *   take one more, and so does joining if others have edited meanwhile.
+ * - The SHA-1 of each blob is compared with its id, or a packed summary with its checksum, to report damage by a disk
+ *   or a proxy.
+ * - Thalweg's service takes a summary of up to 64 KiB without new attachments in one request, `POST git/summaries`.
+ *   Otherwise the driver uploads each blob that the service lacks, and then each tree.
+ */
 final class SocketIoDocumentService implements DocumentService {
     /** The maximum number of messages that services return in one response. */
     private static final int MAX_PAGE = 2000;

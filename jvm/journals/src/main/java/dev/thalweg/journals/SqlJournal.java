@@ -28,6 +28,8 @@ import org.sqlite.JDBC;
 /**
  * Stores streams in two tables of a database, {@code thalweg_stream} and {@code thalweg_record}, which it creates.
  * Several processes may use the same database, each with its own instance.
+ *
+ * <p>An instance uses one connection, on one thread. To use a connection pool, pass its {@code DataSource}.
  */
 /*
  * A group of writes is one transaction. It first locks the rows of all its streams in the order of their names, which
@@ -35,6 +37,8 @@ import org.sqlite.JDBC;
  * because a group can have thousands of streams.
  *
  * Rows contain a checksum, because neither database detects all damage in its files.
+ *
+ * Reconsider the single connection if many writers on one PostgreSQL server wait for each other.
  */
 public final class SqlJournal implements BlockingJournal {
     private static final int MAX_PAGE = 256;

@@ -37,6 +37,12 @@ import org.jspecify.annotations.Nullable;
  * content.
  *
  * Damaged parts are copied to a file `aside.<n>.<place>` and reported before anything is truncated.
+ *
+ * The file is copied only if its obsolete part also exceeds 8 MiB. The index takes 12 bytes for each record; reconsider
+ * it for journals whose index does not fit into memory.
+ *
+ * Only the last write can be incomplete. So an invalid entry before valid ones is damage. One at the end is saved and
+ * reported, and its version is reused.
  */
 public final class FileJournal implements BlockingJournal {
     /** Deleting a stream whose name ends like this also erases the truncated records of all other streams. */

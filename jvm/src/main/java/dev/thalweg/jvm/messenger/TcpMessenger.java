@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Connections are opened when there is a message to send and reopened after failures, with increasing delays.
  * Messages in transit are lost then, as {@link Messenger} allows. Messages for a slow node are queued up to a limit.
+ *
+ * <p>The secret authenticates only the connection, so without TLS, messages can be read and forged.
  */
 /*
  * A connection transfers messages in one direction, from the node that opened it, so two communicating nodes have two
@@ -32,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  * The threads are virtual: two for each node to which messages are sent, for writing and for reading its responses,
  * and one for each incoming connection. Listeners are called by the executor. A connection is not read further while
  * many of its messages wait for them.
+ *
+ * Messages may be lost, so plain TCP is enough, and no library is needed. The queue of a slow node discards the oldest
+ * messages first: nodes find missing changes by comparing digests or version vectors, and the newest messages have the
+ * latest ones. Reconsider this for nodes that cannot connect to each other directly, or for hundreds of nodes.
  */
 public final class TcpMessenger implements Messenger, AutoCloseable {
     /* The maximum number of incoming connections. */

@@ -26,6 +26,11 @@ import org.jspecify.annotations.Nullable;
  * whenever the file starts again from the beginning. Old records after the last one therefore do not belong to it.
  *
  * This is not a FileChannel, which is closed when a thread that uses it is interrupted.
+ *
+ * While few people edit, a commit for each operation would be most of the service's work. The messages are inserted
+ * into the database together: every second, when the file is half full, before messages are read, and before any other
+ * change. While the file is in use, the database has the schema version 4 instead of 3, or 2 instead of 1 before
+ * compression. Reconsider this if SQLite can append to its own log without writing whole pages.
  */
 final class AppendLog implements AutoCloseable {
     /** The name of the file in the folder of a store. */

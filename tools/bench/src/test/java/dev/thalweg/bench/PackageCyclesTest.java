@@ -53,7 +53,7 @@ class PackageCyclesTest {
                 .check(ModuleDependenciesTest.CLASSES);
     }
 
-    /** The order is that of the list in docs/architecture.md. */
+    /** The order is that of the list in the package-info of dev.thalweg.richtext.word. */
     @Test
     void thePackagesOfWordFilesUseOnlyEarlierOnes() {
         String parent = ROOT + "richtext.word.internal.";

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * guests may be those after a logout, which is why the earlier tokens must also look like theirs.
  *
  * Neither check is made if the first token says that its id is fixed.
+ *
+ * Two different tokens with one id prove a fixed user. The first check requests up to two more tokens, and asks again
+ * after two seconds if that decides nothing. The second one requests up to two with `refresh`. The first token looks
+ * like theirs if it has the same scopes, and those members of `user` that they have in common.
  */
 final class GuestIds {
     private static final int DIFFERENT_IDS = 3;

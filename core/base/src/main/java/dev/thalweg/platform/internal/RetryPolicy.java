@@ -30,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  * A token is rejected with 401 when it has expired, and when it is signed with a wrong key. The service says which of
  * them by "canRetry", the name that Fluid's services use. The token may be an old one in both cases, so the client
  * always presents a new one before it gives up.
+ *
+ * Nacks of any type are retried, because a new token may permit what the last one did not. For the same reason, a
+ * container that becomes read-only keeps its pending edits. Fluid's client closes immediately after a nack 403, and
+ * after seven reconnects without progress for other nacks.
  */
 public final class RetryPolicy {
     /** Consecutive rejections of the same edit after which the error is permanent. */

@@ -3,6 +3,11 @@ package dev.thalweg.container.internal;
 import java.util.List;
 
 /** Decides which consecutive batches are sent as one when they are resubmitted. */
+/*
+ * A joined batch has the `batchId` of its first part, which is the first that the old connection could repeat. Joining
+ * fewer than MAX_SEPARATE_BATCHES would also save time, but rules see only the combined effect of a joined batch, and
+ * the history has no point between its parts.
+ */
 final class BatchJoining {
     /** The number of batches above which all may be joined, because services limit the rate of messages. */
     static final int MAX_SEPARATE_BATCHES = 1_000;

@@ -7,6 +7,10 @@ import org.jspecify.annotations.Nullable;
  * Generates the ids of new channels: UUIDs that count up in their last four digits, so that a summary with many of them
  * compresses well. Each series begins at a random UUID and is never stored, so no other container can continue it.
  */
+/*
+ * Other clients can predict the next id, so a container begins a new series when that id is taken, and when it loses
+ * its connection. Other ids stay random, because stores and peers use them as identities and secrets.
+ */
 public final class ChannelIds {
     private static final int DIGITS = 4;
     private static final int SERIES = 0x10000;

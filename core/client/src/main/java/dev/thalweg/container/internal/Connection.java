@@ -52,6 +52,11 @@ import org.jspecify.annotations.Nullable;
  *               processes #7, which acknowledges `set x` although it was sent by a1
  *   #8 join a2  waits for the leave of a1
  *   #9 leave a1 ready: CONNECTED, nothing to resubmit
+ *
+ * Edits that were never sent do not wait for the leave. A batch that is resubmitted without it keeps its `batchId`, as
+ * in Fluid's client. If both copies are sequenced, every replica that notices closes the document, because ignoring the
+ * second copy would make Fluid's clients and Thalweg's diverge. Reconsider the wait of 30 seconds for a service that
+ * needs more time, or that reuses connections.
  */
 public final class Connection {
     /** The code of failures after which the document has to be loaded again. */

@@ -30,6 +30,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The data stores of a document, by id and alias. Dispatches operations to their channels. */
+/*
+ * Strings, maps, directories and cells behind handles are decoded when they are first used or edited, so that a
+ * document with many of them opens quickly. `observeObjects` and `quarantined` decode all of them, and so does opening
+ * a document of ThalwegClient on the JVM.
+ */
 public final class DataStores implements PendingOp.Owner {
     private static final ChannelAttributes NO_ATTRIBUTES = new ChannelAttributes("", "", "");
 

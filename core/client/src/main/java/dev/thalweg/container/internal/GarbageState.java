@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param since    for each id, since when nothing has referred to it, in milliseconds since 1970
  * @param complete whether the document was searched in the state of the summary; otherwise it may have more
  */
+/*
+ * The blob `gc/unreferenced` is {"sequenceNumber": N, "since": {ID: MILLISECONDS}, "complete": BOOLEAN}. A client drops
+ * it, or copies it with a number that is not that of its summary.
+ */
 public record GarbageState(Map<String, Double> since, boolean complete) {
     /** The folder in the root of a summary. */
     public static final String FOLDER = "gc";

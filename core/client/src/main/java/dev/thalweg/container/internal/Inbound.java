@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  * Dispatches sequenced messages to the parts of the container. An invalid message is reported and ignored, which is
  * consistent because all replicas do so.
  */
+/*
+ * An edit that a listener makes while a grouped batch is processed refers to the message before that batch. The batch
+ * has one sequence number, and the edit must not claim to have seen operations that are not applied yet. Claims and
+ * registers then treat the edit as concurrent with the batch; strings, trees and matrices accept it, too. Fluid's
+ * client rebases such edits when the batch is complete. Thalweg does not, because kernels can only resubmit all pending
+ * operations, in their order.
+ */
 public final class Inbound implements DeltaManager.Handler {
     /** Takes over two steps for other clients' operations, and sees what fails. Only the service's replica has one. */
     public interface Interceptor {

@@ -23,6 +23,25 @@ import org.jspecify.annotations.Nullable;
 /*
  * Histories never join again after they have parted, so it suffices to compare the last processed message. A container
  * that has processed none compares the summary that it began with.
+ *
+ * DeltaManager requests the missed messages from the last processed one on, and draws these conclusions:
+ *
+ * - The response begins with the same message: the history is the same.
+ * - It begins with another message of this sequence number: the history has changed.
+ * - It is empty, and the connection has delivered only earlier messages, such as the client's own join: the history is
+ *   shorter.
+ * - It is empty otherwise: the client asks again, because Routerlicious broadcasts messages before it records them. If
+ *   neither four responses, the connection nor the latest summary reach its sequence number, the history is shorter.
+ * - It begins later, because old messages were deleted: the client looks for the message in the latest summary. Without
+ *   it, the client is outdated and loads the document again.
+ *
+ * In a summary, `telemetryDocumentId` and `createContainerTimestamp` of `.metadata` tell a restored document from
+ * another one with the same id.
+ *
+ * Two cases are not checked, because opening would take additional requests: the next page of messages, or the first
+ * one after the summary; and the first connection of a client that has processed no message, if no other client has
+ * joined either. They matter only if a document is deleted and created again within one second, and no request of the
+ * client fails.
  */
 public final class LogIdentity {
     /**

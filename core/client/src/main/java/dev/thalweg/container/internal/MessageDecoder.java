@@ -22,6 +22,14 @@ import org.jspecify.annotations.Nullable;
  * Decodes messages: reassembles chunks, decompresses the contents, and splits groups into operations. The reverse of
  * {@link OutboundMessage#batch}.
  */
+/*
+ * Batches that cannot be decompressed, chunks in the wrong order, and chunks of a connection that ended before the last
+ * one are reported as OperationUnreadable. Summaries keep incomplete chunks in `.chunks`. Batches of Fluid's clients
+ * before version 2, with several operations in the first of several messages, are not supported.
+ *
+ * All members of a group are read before the first is applied, because a group that cannot be parsed must have no
+ * effect.
+ */
 public final class MessageDecoder {
     /** The result of decoding a message. */
     public sealed interface Content {

@@ -5,6 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Tracks a run: the messages that are processed in one go. Work can be postponed until it ends. */
+/*
+ * A client that reconnects with pending edits works in slices, so that its page keeps responding. Each slice ends by
+ * notifying the listeners of a tree, although that applies all pending commits again: otherwise a click between two
+ * slices would act on rows that have moved. The total is not linear if both sides have moved or removed many elements
+ * of one array, because Fluid's format makes an insertion next to an emptied place name all places that were emptied
+ * since.
+ */
 final class MessageRuns {
     /** The time after which a run that may be interrupted lets other tasks of the event loop run, in milliseconds. */
     private static final double SLICE_MILLIS = 25;

@@ -21,6 +21,21 @@ import org.jspecify.annotations.Nullable;
  * is compressed and encoded in base64 as {@code {"packedContents":…}}. If the result is still too large, it is split
  * into chunks, each of which is a message.
  */
+/*
+ * A batch is one message up to COMPRESS_FROM characters and the limit that the service has announced. A chunk is
+ * smaller than CHUNK if that limit is lower. Tinylicious announces 16,384 characters but enforces only a frame of 1 MB,
+ * and Fluid's client ignores the announcement. So this client ignores that one value until the service rejects a
+ * message with 413, and follows all other limits from the beginning. Thalweg's service enforces exactly what it
+ * announces.
+ *
+ * A batch of more than 32 MiB of UTF-8 is refused with an IllegalArgumentException before anything changes. Edits of
+ * one turn that are not in a transaction are split at 716,800 bytes instead.
+ *
+ * Some documents do not permit grouping and compression (Fluid's compatibility mode 1), and some services do not permit
+ * chunks of MIN_CHUNK characters. Their batches consist of one message for each operation, marked at the beginning and
+ * the end, with at most 716,800 bytes in total. Each operation then counts as 256 bytes, and three for each of its
+ * characters.
+ */
 public final class OpCompressor {
     /** Decompresses frames within a limit of memory. */
     public interface Meter {

@@ -17,6 +17,10 @@ import java.util.Map;
  * {@code initial-objects-key} contains a handle for each initial object. It does not change after the document has been
  * created, so it is accessed in the summary format, and programs do not need SharedDirectory to open a document.
  */
+/*
+ * Using the DDS would add all of it to every browser program. Programs that register SharedDirectory.TYPE can open the
+ * channel as usual. Parts that are added later are not in this list; reconsider this if the list itself has to change.
+ */
 public final class RootDirectory {
     public static final String CHANNEL_ID = "root";
     static final String TYPE = "https://graph.microsoft.com/types/directory";

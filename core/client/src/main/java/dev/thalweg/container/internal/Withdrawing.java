@@ -42,6 +42,10 @@ import org.jspecify.annotations.Nullable;
  * taking quadratic time. A batch on which no other depends is removed alone. And if the token does not permit a part, all
  * batches that edit this part are removed at once, because the service would reject each. Otherwise most of the time would
  * go into encoding and storing the later batches, which trees put off; see PendingOp.Edit.late and StoredCopy.rejected.
+ *
+ * The shortcuts do not cover rows, columns, or scattered places of a text. Rejecting the later edits together would be
+ * faster, but would take back permitted ones. Building a new container from the store, as discardPending does, would
+ * end editors, carets and undo stacks, and stored positions are wrong without the rejected batch.
  */
 final class Withdrawing {
     /** The number of pending batches above which the shortcuts are taken. */

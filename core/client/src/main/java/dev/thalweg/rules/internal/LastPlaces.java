@@ -28,6 +28,12 @@ import org.jspecify.annotations.Nullable;
  * determines, and pass its knowledge on through summaries. It starts with the summary if the document has rules, and
  * otherwise when it gets a structure that is no part, or when the first client with a limited token joins. Other documents
  * do not pay for it.
+ *
+ * The blob `gc/places` has the structures that have never had a place, and where the others were when their handles
+ * were removed. Clients drop it or copy it with an outdated number, and the service adds it to their summaries.
+ *
+ *   {"sequenceNumber": N, "new": [PATH],
+ *    "former": [{"target": PATH, "holder": PATH, "path": […], "identifiers": […]}]}
  */
 public final class LastPlaces {
     private final ContainerReplica replica;

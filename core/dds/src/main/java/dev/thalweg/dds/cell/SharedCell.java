@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  * optimistically, and remote ones do not override them until they are acknowledged.
  *
  * <p>Compatible with Fluid's SharedCell.
+ *
+ * <p>As in Fluid, deleting an empty cell sends an operation and notifies listeners. After a rollback, this cell applies
+ * remote changes immediately. Fluid's cell still waits for the acknowledgement of the rolled back operation, and
+ * ignores all other clients until it writes again.
  */
 public final class SharedCell extends SharedObject<CellOperation, CellEvent> {
     /** The channel type. */

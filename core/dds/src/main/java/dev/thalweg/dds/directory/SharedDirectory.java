@@ -16,6 +16,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Compatible with Fluid's SharedDirectory. This handle is the root directory. Its listeners receive the events of
  * the whole tree.
+ *
+ * <p>It differs from Fluid's in these points:
+ * <ul>
+ * <li>Names that a path cannot represent (empty, {@code .} and {@code ..}) and paths of 250 or more levels are
+ *     rejected, and a remote operation of such a depth quarantines the channel. Fluid accepts them, but the names then
+ *     refer to other subdirectories, and not every client can load the summary.
+ * <li>Fluid reports a subdirectory once for each creation of a parent, and Thalweg reports it once.
+ * <li>Fluid's summaries include the writer's pending changes of subdirectories. Thalweg's have only the sequenced
+ *     state.
+ * </ul>
  */
 public final class SharedDirectory extends SharedObject<DirectoryOperation, DirectoryEvent> implements Directory {
     /** The channel type. */

@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Compatible with Fluid's SharedMap. Iteration is in insertion order. A map that is loaded from a summary has the
  * order of the summary, in which keys that are array indexes come first.
+ *
+ * <p>As in Fluid, replicas with equal contents can therefore iterate in different orders; {@code snapshot()} does not
+ * depend on the order. A key that a JavaScript client has set to {@code undefined} reads as null, and is null in the
+ * summaries that Thalweg writes.
  */
 public final class SharedMap extends SharedObject<MapOperation, MapEvent> {
     /** The channel type. */

@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * does nothing.
  *
  * <p>Compatible with Fluid's SharedMatrix.
+ *
+ * <p>An undo or a restore is one batch, which can have 32 MiB. Each filled cell that it restores takes 200 to 280 bytes
+ * in addition to its value. A larger undo throws an error with the size and the limit, changes nothing, and stays on
+ * the stack.
  */
 public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEvent> {
     /** The channel type. */

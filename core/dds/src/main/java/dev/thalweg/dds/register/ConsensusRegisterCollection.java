@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * closed.
  *
  * <p>Compatible with Fluid's ConsensusRegisterCollection.
+ *
+ * <p>If the container is disposed before the result of a write is known, Fluid returns false. Thalweg returns
+ * {@code Unknown}, because the write may still be sequenced and win.
  */
 public final class ConsensusRegisterCollection extends SharedObject<RegisterOperation, RegisterEvent>
         implements Coordinating {

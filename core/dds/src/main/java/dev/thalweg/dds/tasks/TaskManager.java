@@ -21,6 +21,23 @@ import org.jspecify.annotations.Nullable;
  * the leave. Operations are not applied optimistically: reads return the sequenced state only.
  *
  * <p>Compatible with Fluid's TaskManager. A task is identified by any string and does not have to be created.
+ *
+ * <p>Clients of Thalweg and Fluid stand in the same queues, so this class shares these surprising rules:
+ * <ul>
+ * <li>If a client both volunteers for a task and subscribes to it, it loses the subscription when the connection is
+ *     lost, because the withdrawal of the volunteer ends both. If the subscription is newer, the client volunteers once
+ *     more.
+ * <li>A subscription does not volunteer again if its operation was sequenced on a connection that had already been
+ *     lost. Call {@link #queued} after a reconnect to check.
+ * <li>If a client is already in the queue, a new subscription sends nothing. It ends when an earlier abandonment or
+ *     completion by this client is sequenced.
+ * <li>While a client catches up after a reconnect, it receives the events {@code Assigned} and {@code Lost} of the lost
+ *     connection, although {@link #assigned} returns false throughout. {@code Lost} is reported at the latest when the
+ *     new connection is established.
+ * </ul>
+ *
+ * <p>Fluid reports a task that is lost with the connection twice, and Thalweg reports it once. If an abandonment is
+ * rolled back, the subscription ends in Fluid, and continues in Thalweg.
  */
 public final class TaskManager extends SharedObject<TaskOperation, TaskEvent> implements Coordinating {
     /** The channel type. */

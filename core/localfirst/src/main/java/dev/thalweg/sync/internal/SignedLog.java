@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
 /*
  * Clients identify what they have read by positions in the log, see LogOffsets. Version vectors would not do: an author
  * who equivocates has two events with the same sequence number, and every replica must receive both.
+ *
+ * A position is the hash of everything before it, so a replica can name only one that it has read up to. If a hub has
+ * lost a record, all later positions change, and replicas notice it. Hubs can compare their positions without trusting
+ * each other. For an unknown position, the hub sends the whole log, and replicas ignore the entries that they already
+ * have.
  */
 final class SignedLog implements PersistedDocument<List<SignedItem>> {
     /* The target size of a pull in characters of JSON. */

@@ -40,6 +40,10 @@ import org.jspecify.annotations.Nullable;
  * minimum must reconnect; until then everything it sends is rejected.
  *
  * Each call returns all messages that it numbered. No numbered message is ever held back.
+ *
+ * Fluid's small service accepts a reference above the last sequence number. That could raise the minimum above the last
+ * number, which clients treat as corruption. A rejected client continues to hold back the minimum until it leaves or is
+ * idle for too long, because the minimum could otherwise pass messages that are still to be acknowledged.
  */
 public final class Sequencer {
     /** Sequence numbers above this are reserved for joins, leaves and messages of the service. */

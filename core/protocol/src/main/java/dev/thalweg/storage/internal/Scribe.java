@@ -36,6 +36,11 @@ import org.jspecify.annotations.Nullable;
  *
  * A summary describes the state at its reference sequence number, which is in the past. So this class retains the state
  * at the latest summary, and of later messages those few that change more than the sequence numbers.
+ *
+ * If the ref were moved first and the answer lost, all later proposals would have the wrong parent. A proposal must
+ * name the last accepted commit as its parent, even if that answer is still pending. Until a document has its first
+ * summary, an empty parent is accepted, because it can only mean the initial commit. Uploaded trees named `.protocol`,
+ * `.logTail` and `.serviceProtocol` are ignored.
  */
 public final class Scribe {
     private final SummaryStore store;

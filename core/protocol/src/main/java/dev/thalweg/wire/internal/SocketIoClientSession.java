@@ -17,6 +17,9 @@ import java.util.List;
  * decrease. The owner limits the time for connecting: there is no deadline until the server has announced its ping
  * interval.
  */
+/*
+ * Any frame proves that the connection is alive, because a large upload can delay a pong.
+ */
 public final class SocketIoClientSession {
     /** Ends the session. The socket is closed afterwards. */
     public static final String GOODBYE = "41";

@@ -15,6 +15,12 @@ import java.util.function.ObjDoubleConsumer;
  * Keeps the writes of a run until all members are known to be in its pruning round. A node that was started from a backup may
  * have to discard its data before that, and then repeats them. So it does with those of earlier runs that reached no node.
  */
+/*
+ * The records of writes that reached no node have the start of their run in the member `alone`. The journal may be a
+ * backup whose run has reached the others later, so only runs count that began after the node last agreed to a round.
+ * Its consent has the `time` of its own clock, and the round has these in `times`. What builds before 0.1.0 have stored
+ * lacks `alone` and `times`.
+ */
 final class EarlyWrites {
     private static final double READ_MILLIS = 10_000;
 

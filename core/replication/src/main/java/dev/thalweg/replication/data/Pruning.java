@@ -36,6 +36,13 @@ final class Pruning {
      * A proposal stays open for some time, and members that have not responded are asked again. Since all members must
      * consent in the round that the new one follows, a permanent member is never more than one round behind. A node
      * that was not a member must reset itself, even if it is only one round behind.
+     *
+     * Messages name their round and are accepted only in the same round. Counts of retired replicas inside maps cannot
+     * be combined: a node that removes the key concurrently would lack the dot that identifies them, and its removal
+     * would miss them.
+     *
+     * Reconsider pruning for clusters in which some member is always down, or for stores so large that checking all
+     * keys once a minute is noticeable.
      */
     private static final int MAX_CUTS = 256;
     /* How many times the next proposal is postponed while this one is open. */

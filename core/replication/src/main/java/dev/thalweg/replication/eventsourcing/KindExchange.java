@@ -26,6 +26,9 @@ final class KindExchange {
      *
      * Records that cannot be merged, such as events of a later release of the application, must not hold up other entities.
      * So reading continues, and returns to them later.
+     *
+     * A node reads each event from the logs of all other nodes, although it usually has it. That is how it gets the
+     * events of a node that has failed. Reconsider this for more than about five nodes.
      */
     private static final double FIRST_RETRY_MILLIS = 30_000;
     private static final double LAST_RETRY_MILLIS = 3_600_000;

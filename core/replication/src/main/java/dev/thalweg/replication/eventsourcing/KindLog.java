@@ -25,6 +25,10 @@ final class KindLog {
      *
      * Each record names the opening that wrote it, and so does the offset after it. A journal that was restored or emptied
      * has records of another opening in that place, and so has the journal of another node.
+     *
+     * So each event is stored twice. In return, a command waits for one write: journals have no transactions across
+     * streams, so a log of pointers would need two writes in turn. Projections and other nodes read one stream, and
+     * nodes compare one offset instead of a version vector for each entity.
      */
     /** The offset before the first record. */
     static final String START = "";

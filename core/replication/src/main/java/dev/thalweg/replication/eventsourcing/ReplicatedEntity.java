@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * One node of an event-sourced entity on which several nodes create events concurrently. All nodes with the same events
  * have the same history and state. For many entities that come and go, use an {@link EntityKind}.
  *
+ * <p>An entity without a stream in the journal waits for all other members when it opens. One whose stream cannot be
+ * read does not open.
+ *
  * @param <C> the type of commands
  * @param <E> the type of events
  * @param <S> the type of states

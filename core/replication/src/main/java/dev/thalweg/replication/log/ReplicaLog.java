@@ -24,6 +24,12 @@ import org.jspecify.annotations.Nullable;
 /*
  * A commit is visible immediately and is durable when its outcome succeeds. If it fails, it is unknown whether the log
  * contains it, and later commits build on it. So the replica is closed, and the next instance reads the log again.
+ *
+ * A snapshot contains the whole document. The changes of one replica would only grow, because the removals of others
+ * could not reduce them. Merging more than the log had is harmless.
+ *
+ * No other replica can be asked which numbers an earlier instance has used, so each instance has a random id. Unlike
+ * those of an entity, these ids are in the document once, and not in every change.
  */
 public final class ReplicaLog {
     private final Journal journal;

@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 /*
  * Checks contain application code, which cannot be stopped. When one is late, its thread loses the round: another thread
  * continues without the replica, and the late one touches nothing when it returns.
+ *
+ * docs/reference/service.md lists the batches that are rejected, deferred or stored unchecked.
  */
 final class Admission {
     /** Ends the work of a thread whose check was given up. */

@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  * The replica of one open document. It is a cache of the log: it is loaded when an edit or a task needs it, and can be
  * discarded at any time. Used in the rounds of the document's {@link Ordering} only.
  */
+/*
+ * It is discarded after a failed write, after an exception, after it has applied a batch that is then not accepted, and
+ * when replicas exceed `replica-memory`. A nack is sent before the reload. The summary of a large document then comes
+ * from memory, but is decoded again.
+ */
 final class DocumentReplica {
     /* The estimate counts all operations, also those that later ones have overwritten. A reload corrects it. */
     private static final int MAX_GROWTH = 4;

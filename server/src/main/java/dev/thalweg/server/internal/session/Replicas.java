@@ -31,6 +31,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** What the replicas of one service share: memory, threads, and the checks of batches. Thread-safe. */
+/*
+ * Each document gets a thread when it has work, without a limit. With a fixed number, a few slow documents or rules
+ * would delay all others. A document has one round at a time, and two late checks for each user. Only loads are
+ * limited, because their memory is not known in advance.
+ */
 public final class Replicas {
     /** The data structures that the service knows. */
     public static final ChannelTypes TYPES = ChannelTypes.of(DataTypes.all().toArray(ChannelType<?>[]::new));

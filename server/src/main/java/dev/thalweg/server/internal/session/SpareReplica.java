@@ -8,6 +8,12 @@ import org.jspecify.annotations.Nullable;
  * A second replica of a large document, which is loaded beside its rounds. It takes the place of the first one when that
  * has applied a refused batch, so that no other user waits for a load. Thread-safe.
  */
+/*
+ * A document above 2 MiB gets a spare in the minute after a refusal, if `replica-memory` has room. The edits of a user
+ * with a refusal in that minute wait until it is loaded. So do the first edits of new connections that arrive while the
+ * document has no replica. If the spare is evicted or outdated before its use, the oldest of these edits continues
+ * without one.
+ */
 final class SpareReplica {
     private final Replicas replicas;
     private boolean loading;

@@ -34,6 +34,16 @@ import org.jspecify.annotations.Nullable;
 /*
  * The parent has passed this check. So only those channels are loaded that differ from the parent's, or that have been
  * edited since. The document waits only while their content is copied from its replica.
+ *
+ * The content consists of the data stores, channels, values, aliases, attachments and allocated ids. A proposal is the
+ * only way to the latest summary; refs that are set through REST are stored separately. These are not compared:
+ *
+ * - the content of unknown channels, and formats of newer versions, which only other programs can judge;
+ * - anything after a sweep of Fluid's garbage collection, or after an operation that the service cannot decode, because
+ *   the replica may be wrong. The summary must still load;
+ * - the summary of a document that the service cannot load, such as the empty one that Levee's clients begin with;
+ * - merge state that only later operations would reveal. Equal values can hide it, so for a document with rules the
+ *   service stores its own summary instead.
  */
 final class SummaryCheck {
     /** The folder with the data stores of a summary, and with the channels of a data store. */

@@ -27,6 +27,14 @@ import org.jspecify.annotations.Nullable;
  * A summary saves new clients the operations before it, but stores each changed structure completely. So while clients
  * edit, it waits until the operations are larger than the last summary was. That keeps the stored summaries in proportion
  * to the log, and the operations that a new client reads in proportion to the document.
+ *
+ * docs/reference/service.md has the conditions. The size of the last summary is that of the parts that it has changed,
+ * and counts as zero when a document has just been loaded. A changed part that the service cannot read is looked for
+ * CHECK_OPERATIONS after each summary, and once a minute.
+ *
+ * A summary without edits is marked, so that the history skips its messages, and retention and tokens with a limited
+ * history ignore it. Otherwise the views of other users would end the time in which an absent client can reconnect with
+ * its edits. Joins and leaves are counted across sessions.
  */
 final class SummarySchedule {
     /** Why a task looks at the document. */

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /*
  * Documents and accounts are stored separately, and a document can be deleted without the accounts being told. So
  * members belong to an incarnation of an id, which is compared with the documents before it is relied on.
+ *
+ * The creator of a document is the first member who requested a token for it before it existed. If the members of a
+ * document cannot be removed, its deletion fails, and the document stays.
  */
 final class DocumentRights {
     /* The incarnations of a document that does not exist yet and of a local-first one. Others are times of creation. */

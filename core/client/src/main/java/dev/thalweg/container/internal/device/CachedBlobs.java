@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * Each blob is a stream PREFIX/SIZE/STORAGE_ID with one record, so the names alone tell how much is in use. A storage id
  * is a hash of the bytes, so tabs need no locks and a record is never outdated. The service has all these blobs, which is
  * why failures are ignored.
+ *
+ * The copies are deleted when their document leaves the store, and when its edits cannot be written. The copy of an
+ * attachment that the service has removed is deleted as soon as the store has no pending or returned work.
  */
 final class CachedBlobs implements AttachmentBlobs.Cache {
     /** The limit for the blobs of one document, in bytes. */

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /*
  * The container gets the batch ids and the StoredCopy of a stored one, but that copy has neither a summary nor messages.
  * TabRestore reads those from the service.
+ *
+ * Any batch may be on its way when the page ends, so each needs an id by which the next page recognizes it. Other
+ * services than Thalweg's cannot refuse a batch that is sent twice, so the next page does not send it to them.
  */
 public final class TabWork extends BatchStore {
     static final int VERSION = 1;

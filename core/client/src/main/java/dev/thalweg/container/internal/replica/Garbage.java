@@ -34,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * paths of removed structures and attachments stay in all summaries, in the list that Fluid's garbage collection has
  * for this purpose and that all clients copy.
  */
+/*
+ * That list is the blob `gc/__deletedNodes`. Fluid's sweep is not used, because it cannot delete channels, and released
+ * clients would stop writing summaries after one. The search reads the whole document once when its clients have left,
+ * and needs no index.
+ */
 final class Garbage implements ReplicaObserver {
     private static final String SEQUENCE_NUMBER = "sequenceNumber";
 

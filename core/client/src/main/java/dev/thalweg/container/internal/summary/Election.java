@@ -15,6 +15,15 @@ import org.jspecify.annotations.Nullable;
  * summaries therefore reconnects, which moves it to the end of the order. While the service writes the summaries,
  * the clients without a policy or with {@link FallbackSummaries} do not take part.
  */
+/*
+ * A client could exclude itself with `capabilities.interactive: false`, but Fluid's clients would then hide it in their
+ * audience. So Thalweg's clients are interactive. One that cannot write summaries reconnects only if another writer is
+ * connected that may be able to, and one without a policy does so after every 1,000 operations without a summary.
+ *
+ * Thalweg's clients have the environment `thalweg`, or `thalweg; summaries` if they write summaries, or `thalweg;
+ * fallback summaries` if they do so only while the service writes none. A client does not yield to one with the first.
+ * Of simultaneous summaries, the service accepts one.
+ */
 public final class Election {
     /** The first word in the environment of clients that use this library. */
     public static final String ENVIRONMENT = "thalweg";

@@ -21,6 +21,21 @@ import org.jspecify.annotations.Nullable;
  * that this program does not support are reused as well. If an operation has changed one of them, no summary can be
  * written, because it would lose the change.
  */
+/*
+ * The failure names the part and the operation. After a client that knows the part has written a summary, others can
+ * write summaries again. The same applies to quarantined channels and to documents with unknown features. After an
+ * operation that could not be decompressed or attached, although other clients may have been able to, a client writes
+ * no more summaries.
+ *
+ * `.metadata`, `.blobs`, `.chunks`, `.recentBatchInfo` and `.aliases` are read and written. So is `.idCompressor`,
+ * which a new document lacks until a client needs it. Programs can omit the compressor (see ChannelTypes), and then
+ * treat it as unknown.
+ *
+ * Of Fluid's garbage collection, only the list of deleted objects is kept. Fluid's clients then read the handles of all
+ * channels again, and the time until an unreferenced object is collected starts anew. With a copy of the old
+ * references, they would collect what only newer handles refer to. After a sweep, which deletes objects, Thalweg writes
+ * no summary until one of Fluid's clients has.
+ */
 public final class SummaryWriter {
     public static final String DELETED_NODES = "__deletedNodes";
 

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a cell: the sequenced value and this client's pending operations. Readers see the result of the
  * newest pending operation.
  */
+/*
+ * The scripts that were recorded from Fluid have no rollbacks, because Fluid's cell ignores other clients after one.
+ */
 public final class CellKernel implements IndependentKernel<CellOperation, CellEvent>, EarlierView.Source,
         RemovingKernel {
     private final PendingOperations<CellOperation> pending = new PendingOperations<>();

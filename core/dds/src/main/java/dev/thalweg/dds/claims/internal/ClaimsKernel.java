@@ -31,6 +31,15 @@ import org.jspecify.annotations.Nullable;
  * the key was free. No holder that replaced a free key can have sequence number 0. A resubmission after a reconnect
  * keeps the reference. With a newer one, it could replace a holder its author did not know.
  */
+/*
+ * The last processed sequence number would not do as the reference for a free key. The operations of a batch share a
+ * sequence number, and a listener of the first one could claim a key that a later one takes. That claim would match the
+ * holder and replace it, although its author never saw it.
+ *
+ * The sequence number of a released key is forgotten. So the next claim gets the key, even one that was meant to
+ * replace the previous holder. Rejecting it would require the numbers of all keys ever used, and summaries would grow
+ * with them.
+ */
 public final class ClaimsKernel implements Kernel<ClaimsOperation, ClaimsEvent> {
     private final Map<String, Holding> holdings = new HashMap<>();
     private final PendingOperations<Claim> pending = new PendingOperations<>();

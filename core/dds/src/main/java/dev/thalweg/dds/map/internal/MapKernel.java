@@ -31,6 +31,12 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a map. It translates map operations and events for {@link KeyedValues}, which implements the
  * rules.
  */
+/*
+ * Iteration has Fluid's order: sequenced keys as they were added, then pending keys as they were first set. A pending
+ * key keeps this position after its first set is acknowledged. An order derived from the pending operations alone would
+ * be simpler, but differs from Fluid in one of fifty recorded scripts. A summary stores large values separately, which
+ * also changes the order after loading.
+ */
 public final class MapKernel
         implements IndependentKernel<MapOperation, MapEvent>, UndoKernel<MapEvent>, EarlierView.Source, RemovingKernel {
     private static final KeyedValues.Wording<MapEvent> EVENTS = new KeyedValues.Wording<>() {

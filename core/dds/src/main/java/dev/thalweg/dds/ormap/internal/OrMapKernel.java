@@ -30,6 +30,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of an observed-remove map. */
+/*
+ * Registers have logical timestamps, since browser clocks can be minutes off. A logical clock outside the registers would
+ * start at zero in a client that has just loaded a summary. A write with an impossible timestamp is ignored, because a
+ * quarantine would let one faulty client disable the channel.
+ *
+ * A removal retains the value, because deleting only the part that its author had seen would leave a number that nobody
+ * ever saw.
+ */
 public final class OrMapKernel
         implements LatticeKernel<OrMapOperation, OrMapEvent>, EarlierView.Source, RetainingKernel, RemovingKernel {
     private static final KeyState ABSENT = new KeyState(false, false, null);

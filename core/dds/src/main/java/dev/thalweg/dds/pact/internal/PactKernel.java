@@ -40,6 +40,8 @@ public final class PactKernel implements Kernel<PactOperation, PactEvent>, Retai
      * An unexpected accept is ignored by all replicas. A client can cause one by signing off twice, or after the
      * proposal was accepted. Fluid's clients close the document in this case, so this client never sends one: accepts
      * are not resubmitted after a reconnect, because the connection whose signoff was expected has left the quorum.
+     *
+     * Ignoring such accepts, and invalid proposals, keeps one faulty client from making a document unusable.
      */
     private final Map<String, Pact> pacts;
     private final Map<String, Map<String, Pact>> signoffsByClient = new HashMap<>();

@@ -37,6 +37,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Each version is added once and removed once from the front of its register, so a write takes amortized constant
  * time.
  */
+/*
+ * The message that carries a write can have a later reference sequence number than the write, but not an earlier one.
+ * If a write claims to have seen more than its message, Fluid's clients close the container, and Thalweg's quarantine
+ * the channel. A write without such a number, as very old clients send it, takes that of its message.
+ *
+ * As in Fluid, a write has its value twice: wrapped, and as serialized text. Readers prefer the wrapped value.
+ */
 public final class RegisterKernel implements Kernel<RegisterOperation, RegisterEvent>, RemovingKernel {
     private final Map<String, Register> registers;
     private final PendingOperations<Write> pending = new PendingOperations<>();

@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * The question is the member `start` of a status. The answer repeats it as `started`, because messengers also deliver what
  * was meant for an earlier process, and has the events in `received`.
+ *
+ * Each id adds its 40 bytes and the node's name to every later event, so a new one for every start would cost over 40
+ * kB after 1,000 restarts. With this check, only a node that writes while a member does not answer adds one. Ids do not
+ * change the order of a node's events. A member that answers late is asked when the node hears from it. A ReplicaNode
+ * keeps the result for the next opening of the entity, which uses it if the journal has the same events.
  */
 public final class RestartCheck {
     private final String newId;

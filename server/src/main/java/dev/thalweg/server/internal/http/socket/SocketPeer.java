@@ -33,6 +33,11 @@ import org.jspecify.annotations.Nullable;
  * closing frame is sent by Vert.x, after everything written before. A client is slow when its channel is above the
  * high-water mark. Its document then stops reading from the others, and the client gets some time to catch up. All
  * receivers of a broadcast share its buffer, so a slow client needs little memory.
+ *
+ * Writing to the channel needs Vert.x's internal interface WebSocketInternal. Reconsider this when Vert.x can write one
+ * encoded text frame to many WebSockets. `max-queued` is checked before a frame is written, so a client that keeps up
+ * receives frames of any size. If a slow client does not read its nack within five seconds, the channel is closed with
+ * ChannelHandlerContext.close(), because Vert.x treats Channel.close() as a request for a closing handshake, and waits.
  */
 public final class SocketPeer extends ClientPeer {
     private static final short TOO_LONG = 1009;
