@@ -91,12 +91,27 @@ public final class WatershedSummaries {
                 MessageBody.summaryAckContents(new MessageBody.SummaryAck(tree, proposal.sequenceNumber())));
     }
 
-    /** Returns the contents of the summaryAck that a message with an {@link #acknowledgement} stands for, or else null. */
-    public static @Nullable JsonValue ackIn(SequencedMessage message) throws ProtocolException {
+    /** Returns the summarize or summaryAck of watershed's client that a message of the log stands for, or else null. */
+    public static @Nullable RawJson forClient(SequencedMessage message) throws ProtocolException {
+        Accepted summary = of(message);
+        if (summary != null) {
+            return retyped(message, message.clientId(), MessageType.SUMMARIZE, summary.proposal());
+        }
         RawJson contents = message.contents();
         return message.type() == MessageType.CONTROL && contents != null
-                && contents.value() instanceof JsonObject control
-                && ACK.equals(control.get("type")) ? control.get("contents") : null;
+                && contents.value() instanceof JsonObject control && ACK.equals(control.get("type"))
+                && control.get("contents") instanceof JsonValue ack
+                        ? retyped(message, null, MessageType.SUMMARY_ACK, ack) : null;
+    }
+
+    /** Returns a message with the same numbers, but another sender, type and contents. */
+    public static RawJson retyped(SequencedMessage message, @Nullable String sender, MessageType type,
+            JsonValue contents) {
+        JsonWriter writer = new JsonWriter();
+        new SequencedMessage(sender, message.sequenceNumber(), message.minimumSequenceNumber(),
+                sender == null ? -1 : message.clientSequenceNumber(), message.referenceSequenceNumber(), type,
+                RawJson.of(contents), message.metadata(), null, null, message.timestamp()).write(writer);
+        return new RawJson(writer.toString());
     }
 
     /** Returns the summary that a message stores, or null. */

@@ -15,6 +15,7 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.internal.http.LatestSummary;
+import dev.thalweg.server.internal.session.WatershedSummaries;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -98,8 +99,8 @@ final class ConnectResponse {
         List<JsonValue> converted = new ArrayList<>();
         for (JsonValue each : messages.values()) {
             RawJson summary = SUMMARY_TYPES.contains(JsonCasts.object(each, "message").string("type"))
-                    ? DocumentEvent
-                            .forWatershed(SequencedMessage.read(new JsonReader(each.toJson(), JsonLimits.DEFAULT)))
+                    ? WatershedSummaries
+                            .forClient(SequencedMessage.read(new JsonReader(each.toJson(), JsonLimits.DEFAULT)))
                     : null;
             converted.add(summary == null ? each : ForwardedJson.read(summary));
         }

@@ -101,12 +101,13 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
                 } else if (message.type() == MessageType.SUMMARY_ACK) {
                     acknowledgements.add(frame(serializer, topic, ACK, raw));
                 } else if (summary != null) {
-                    raw = json(message, message.clientId(), MessageType.SUMMARIZE, summary.contents());
-                    acknowledgements.add(frame(serializer, topic, ACK, json(message, null, MessageType.SUMMARY_ACK,
-                            MessageBody.summaryAckContents(
+                    raw = WatershedSummaries.retyped(message, message.clientId(), MessageType.SUMMARIZE,
+                            summary.contents());
+                    acknowledgements.add(frame(serializer, topic, ACK, WatershedSummaries.retyped(message, null,
+                            MessageType.SUMMARY_ACK, MessageBody.summaryAckContents(
                                     new MessageBody.SummaryAck(summary.handle(), message.sequenceNumber())))));
                 } else {
-                    raw = Objects.requireNonNullElse(forWatershed(message), raw);
+                    raw = Objects.requireNonNullElse(WatershedSummaries.forClient(message), raw);
                 }
                 all.raw(raw);
             }
@@ -117,26 +118,6 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
                 new RawJson("{\"documentId\":" + documentId.text() + ",\"op\":" + messages.text() + "}")));
         frames.addAll(acknowledgements);
         return new DocumentEvent("op", List.copyOf(frames), null, Map.copyOf(joined), JsonObject.EMPTY);
-    }
-
-    /** Returns the summarize or summaryAck of watershed's client that a message of the log stands for, or else null. */
-    static @Nullable RawJson forWatershed(SequencedMessage message) throws ProtocolException {
-        WatershedSummaries.Accepted summary = WatershedSummaries.of(message);
-        if (summary != null) {
-            return json(message, message.clientId(), MessageType.SUMMARIZE, summary.proposal());
-        }
-        JsonValue ack = WatershedSummaries.ackIn(message);
-        return ack == null ? null : json(message, null, MessageType.SUMMARY_ACK, ack);
-    }
-
-    /* Returns a message with the same numbers, but another sender, type and contents. */
-    private static RawJson json(SequencedMessage message, @Nullable String sender, MessageType type,
-            JsonValue contents) {
-        JsonWriter writer = new JsonWriter();
-        new SequencedMessage(sender, message.sequenceNumber(), message.minimumSequenceNumber(),
-                sender == null ? -1 : message.clientSequenceNumber(), message.referenceSequenceNumber(), type,
-                RawJson.of(contents), message.metadata(), null, null, message.timestamp()).write(writer);
-        return new RawJson(writer.toString());
     }
 
     private static boolean has(RawJson messages, MessageType type) {

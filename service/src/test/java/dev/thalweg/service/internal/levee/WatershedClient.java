@@ -139,6 +139,16 @@ public final class WatershedClient implements AutoCloseable {
         return ((JsonArray) JsonValue.parse(response.body())).values().stream().map(JsonObject.class::cast).toList();
     }
 
+    /** Returns the earlier messages as the client fetches them, or with further headers as another one does. */
+    List<JsonObject> deltas(String... headers) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + "deltas/" + TENANT + "/" + document))
+                .header("Authorization", "Bearer " + token);
+        String body = HTTP.send((headers.length == 0 ? request : request.headers(headers)).build(),
+                BodyHandlers.ofString()).body();
+        return ((JsonObject) JsonValue.parse(body)).array("value").values().stream().map(JsonObject.class::cast)
+                .toList();
+    }
+
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create(address + "repos/" + TENANT + "/" + path))
                 .header("Authorization", "Bearer " + token);

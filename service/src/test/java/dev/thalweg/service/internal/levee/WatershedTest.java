@@ -301,6 +301,16 @@ class WatershedTest {
     }
 
     @Test
+    void fetchedMessagesAreThoseOfTheSocketExceptForLeveesDriver() throws Exception {
+        WatershedClient client = connect();
+        client.publish(1, client.upload("header", "weir"), "");
+        List<JsonObject> sent = List.of(client.next("type", "summarize"), client.next("type", "summaryAck"));
+        assertThat(client.deltas()).hasSize(3).endsWith(sent.getFirst(), sent.getLast());
+        assertThat(client.deltas("Content-Type", "application/json")).extracting(message -> message.string("type"))
+                .containsExactly("join", "accept", "control");
+    }
+
+    @Test
     void otherClientsSeeNeitherTheAcknowledgementNorTheVersions() throws Exception {
         WatershedClient client = connect();
         publish(client, 1, "upper gate", "");

@@ -6,6 +6,7 @@ import static dev.thalweg.server.internal.http.route.Permission.DOCUMENT_READER;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.TokenClaims;
@@ -20,6 +21,7 @@ import dev.thalweg.server.internal.http.route.Route;
 import dev.thalweg.server.internal.http.route.RouteTable;
 import dev.thalweg.server.internal.session.Committer;
 import dev.thalweg.server.internal.session.FailureLog;
+import dev.thalweg.server.internal.session.WatershedSummaries;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -32,6 +34,7 @@ import dev.thalweg.storage.internal.CopiedSummary;
 import dev.thalweg.storage.internal.WholeSummary;
 import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -264,8 +267,13 @@ public final class RestRoutes {
                 from--;
             }
         }
-        List<LoggedMessage> messages = documents.history(key(call), call.claims().scopes(), from, to);
-        String json = "[" + String.join(",", messages.stream().map(LoggedMessage::json).toList()) + "]";
-        return RestResponse.ok(levee ? "{\"value\":" + json + "}" : json);
+        StringJoiner json = new StringJoiner(",", "[", "]");
+        for (LoggedMessage message : documents.history(key(call), call.claims().scopes(), from, to)) {
+            // watershed's client expects the same types as on its socket.
+            RawJson summary = levee && !driver && message.shapesQuorum() ? WatershedSummaries.forClient(message.read())
+                    : null;
+            json.add(summary == null ? message.json() : summary.text());
+        }
+        return RestResponse.ok(levee ? "{\"value\":" + json + "}" : json.toString());
     }
 }
