@@ -46,6 +46,7 @@ final class Deferrals {
             // Only one of them may be the cause. They stay joined at first, because the cause may be the rate of messages.
             if (attempts >= DeferredEdits.PERSISTENT) {
                 container.submissions.separate(first.parts.size());
+                container.submissions.typing.reset();
             }
             return;
         }

@@ -98,7 +98,7 @@ public final class MessageDecoder {
      *
      * @param batch   true for the first message of a batch, false for the last one, otherwise null
      * @param batchId the id of a batch that was resubmitted or stored, or null
-     * @param batchCount the number of consecutive stored batches that were joined, see {@link StoredBatch}
+     * @param batchCount the number of consecutive batches that were joined, see {@link StoredBatch}
      * @param metadata   all of it
      */
     public record Marks(@Nullable Boolean batch, @Nullable String batchId, int batchCount, JsonObject metadata) {

@@ -119,6 +119,13 @@ public final class RecentBatches {
         return batch != null && batch.sequenceNumber() > after && StoredBatch.distance(id, batch.id()) > 0;
     }
 
+    /** Returns the sequence number of the last batch of each recent origin, by the id of that batch. */
+    public Map<String, Integer> lastOfOrigins() {
+        Map<String, Integer> numbers = new HashMap<>();
+        last.values().forEach(batch -> numbers.put(batch.id(), batch.sequenceNumber()));
+        return numbers;
+    }
+
     private static String origin(String id) {
         return id.substring(0, Math.max(0, id.lastIndexOf('_')));
     }

@@ -377,8 +377,7 @@ public final class Submissions implements BatchOrder {
         String clientId = container.connection.clientId();
         if (clientId != null) {
             OutboundMessage.Batch encoded = OutboundMessage.batch(batch.operations, batch.batchId,
-                    container.store.keepsBatches() ? batch.parts.size() : 1, maxMessageSize,
-                    container.parts.metadata.allowed(), OutboundMessage.forRules(
+                    batch.parts.size(), maxMessageSize, container.parts.metadata.allowed(), OutboundMessage.forRules(
                             container.inbound.remoteEditAt > batch.seen, container.schema.release()));
             List<OutboundMessage> messages = encoded.messages();
             int lead = encoded.lead();

@@ -128,8 +128,8 @@ final class Admission {
                 decision = member.rebases() ? new Decision.Defer(Reasons.missingBytes(), RETRY_SECONDS)
                         : new Decision.Reject(Reasons.missingBytes());
             } else {
-                Submission submission = new Submission(key, member.clientId(), member.client(), claims, messages, edit,
-                        unreadable);
+                Submission submission = new Submission(key, member.clientId(), member.client(), member.declared(),
+                        claims, messages, edit, unreadable);
                 decision = writeThrough(submission, user,
                         quota.decide(edit, messages, unwritten, () -> judge(submission, user)));
             }

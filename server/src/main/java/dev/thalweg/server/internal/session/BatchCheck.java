@@ -22,6 +22,7 @@ public interface BatchCheck {
      * A batch that has valid sequence numbers and follows all accepted messages of its document.
      *
      * @param client     its user and the granted scopes
+     * @param declared   the scopes that it has stated, which tell what it can do
      * @param claims     those of the token with which the client connected
      * @param messages   as they are stored if all checks accept them
      * @param edit       the decoded batch, which an earlier check may have applied. A refusal after it was applied costs a
@@ -29,8 +30,9 @@ public interface BatchCheck {
      * @param unreadable if the service cannot read the document or the batch, the decision of a check that needs the
      *                   edit; otherwise null
      */
-    record Submission(DocumentKey document, String clientId, Client client, TokenClaims claims,
-            List<SequencedMessage> messages, @Nullable ReplicaBatch edit, @Nullable Decision unreadable) {}
+    record Submission(DocumentKey document, String clientId, Client client, List<String> declared,
+            TokenClaims claims, List<SequencedMessage> messages, @Nullable ReplicaBatch edit,
+            @Nullable Decision unreadable) {}
 
     /** Called before any check is asked, and so before the batch is applied. */
     default void prepare(Submission submission) {}

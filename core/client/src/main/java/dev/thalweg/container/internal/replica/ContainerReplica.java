@@ -13,6 +13,7 @@ import dev.thalweg.container.internal.LateCheck;
 import dev.thalweg.container.internal.Loader;
 import dev.thalweg.container.internal.MessageDecoder;
 import dev.thalweg.container.internal.ReceivedEdits;
+import dev.thalweg.container.internal.RecentBatches;
 import dev.thalweg.container.internal.Unconnected;
 import dev.thalweg.container.internal.replica.ReplicaProblem.Kind;
 import dev.thalweg.container.internal.summary.SummaryBase;
@@ -367,6 +368,8 @@ public final class ContainerReplica implements Inbound.Interceptor {
         private LateCheck.@Nullable Missed missed;
         /* Those of the first message that has any. */
         private MessageDecoder.Marks first = MessageDecoder.Marks.NONE;
+        /* The client sequence number of the first message that is more than a chunk, or 0. */
+        private int firstCsn;
 
         Prepared(List<SequencedMessage> messages, DecodingCost size) {
             this.messages = messages;
@@ -408,6 +411,9 @@ public final class ContainerReplica implements Inbound.Interceptor {
                     }
                     case MessageDecoder.Content.Chunk ignored -> {}
                 }
+                if (firstCsn == 0 && !(content instanceof MessageDecoder.Content.Chunk)) {
+                    firstCsn = message.clientSequenceNumber();
+                }
                 // A copy of the store has left this batch out. Its author will take it back when it learns that.
                 missesCopy |= container.parts.recent.isPassed(marks.batchId(), message.referenceSequenceNumber());
                 first = first.metadata().size() == 0 ? marks : first;
@@ -446,6 +452,17 @@ public final class ContainerReplica implements Inbound.Interceptor {
         @Override
         public ContainerReplica replica() {
             return ContainerReplica.this;
+        }
+
+        @Override
+        public String id() {
+            String explicit = first.batchId();
+            return explicit != null ? explicit : RecentBatches.id(String.valueOf(messages.get(0).clientId()), firstCsn);
+        }
+
+        @Override
+        public int count() {
+            return first.batchCount();
         }
 
         @Override

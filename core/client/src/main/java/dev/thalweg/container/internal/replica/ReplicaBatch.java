@@ -8,6 +8,12 @@ public interface ReplicaBatch {
     /** Returns the replica to which it belongs. */
     ContainerReplica replica();
 
+    /** Returns the id that it keeps when it is sent again. */
+    String id();
+
+    /** Returns the number of batches that its author has joined into it, the first of which has its {@link #id}. */
+    int count();
+
     /** Returns the operations that could be decoded, in order. */
     List<ReplicaOperation> operations();
 

@@ -13,6 +13,7 @@ import dev.thalweg.spring.internal.rows.model.Row;
 import dev.thalweg.spring.internal.rows.refresh.Polls;
 import dev.thalweg.spring.internal.rows.refresh.Refresher;
 import dev.thalweg.spring.internal.rows.text.MarkupRemovals;
+import dev.thalweg.spring.internal.rows.text.TextBatch;
 import dev.thalweg.spring.internal.rows.text.TextColumns;
 import java.util.List;
 import java.util.Set;
@@ -20,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the edits of one link's documents to its tables, after all checks. */
 final class EditWriter {
+    static final Decision AFTER_REFRESH = new Decision.Defer("A change from the database is being merged", 0.25);
+
     private static final int UPDATE_RETRY_SECONDS = 5;
-    private static final Decision AFTER_REFRESH = new Decision.Defer("A change from the database is being merged",
-            0.25);
 
     /** The rows that a replica shows. A replica is discarded if it has applied a batch that is refused. */
     private static final class Shown {
@@ -162,7 +163,8 @@ final class EditWriter {
             }
             Difference edit = new Difference(before, after, submission.client());
             return edit.isEmpty() ? Decision.ACCEPT
-                    : tables.write(polls.form(submission.document()), Author.of(submission), edit);
+                    : tables.write(polls.form(submission.document()), Author.of(submission), edit,
+                            edit.changesTexts() ? TextBatch.of(submission) : null);
         } catch (Rejected e) {
             return e.decision("");
         } catch (TextColumns.Outdated e) {

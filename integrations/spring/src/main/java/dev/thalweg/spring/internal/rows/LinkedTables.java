@@ -20,7 +20,9 @@ import dev.thalweg.spring.internal.rows.restore.DeletedRows;
 import dev.thalweg.spring.internal.rows.restore.Deletion;
 import dev.thalweg.spring.internal.rows.restore.FormHistory;
 import dev.thalweg.spring.internal.rows.restore.VersionRow;
+import dev.thalweg.spring.internal.rows.text.TextBatch;
 import dev.thalweg.spring.internal.rows.text.TextColumns;
+import dev.thalweg.spring.internal.rows.text.WrittenBatches;
 import dev.thalweg.spring.internal.rows.transaction.Failures;
 import dev.thalweg.spring.internal.rows.transaction.TimeLimit;
 import dev.thalweg.spring.internal.rows.transaction.Transactions;
@@ -86,7 +88,7 @@ public final class LinkedTables {
         if (source == null) {
             throw new IllegalArgumentException(manager.getClass().getName() + " has no DataSource");
         }
-        transactions = new Transactions(manager, source, link, threads, millis, hasLists());
+        transactions = new Transactions(manager, source, link, threads, millis, needsKeys());
     }
 
     private static boolean isPresent(String name) {
@@ -113,6 +115,10 @@ public final class LinkedTables {
 
     private boolean hasLists() {
         return !root.children.isEmpty();
+    }
+
+    private boolean needsKeys() {
+        return hasLists() || !root.texts.isEmpty();
     }
 
     private String key(DocumentKey document) {
@@ -184,7 +190,7 @@ public final class LinkedTables {
     }
 
     public void deleteKeys(DocumentKey document) {
-        if (hasLists()) {
+        if (needsKeys()) {
             int _ = transactions.read(document.tenantId(), () -> RowKeys.delete(transactions.sql, document));
         }
     }
@@ -192,19 +198,23 @@ public final class LinkedTables {
     /**
      * Writes an edit, and accepts it if the tables have it afterwards.
      *
+     * @param batch null unless a repetition of its texts must be recognized
      * @throws TextColumns.Outdated if the document needs a refresh first
      */
-    Decision write(OpenForm form, Author author, Difference edit) {
+    Decision write(OpenForm form, Author author, Difference edit, @Nullable TextBatch batch) {
         DocumentKey document = form.document();
         Contended contended = new Contended();
         try {
-            form.committed(transactions.write(document, author,
-                    () -> write(document, edit, author, form.normalized(), form.texts(), contended)));
+            form.committed(transactions.write(document, author, () -> batch == null
+                    ? write(form, edit, author, contended) : writeOnce(form, edit, author, contended, batch)));
             return Decision.ACCEPT;
         } catch (RuntimeException e) {
             Failures.cause(e, TextColumns.Outdated.class).ifPresent(outdated -> {
                 throw outdated;
             });
+            if (Failures.cause(e, WrittenBatches.PartlyWritten.class).isPresent()) {
+                return EditWriter.AFTER_REFRESH;
+            }
             Optional<Rejected> known = Failures.cause(e, Rejected.class)
                     .or(() -> validation == null ? Optional.empty() : validation.rejection(e, edit, author.locale()))
                     .or(() -> Failures.ofConstraint(e, edit)).or(() -> Failures.ofAccess(e));
@@ -219,8 +229,18 @@ public final class LinkedTables {
         }
     }
 
-    private NormalizedValues write(DocumentKey document, Difference edit, Author author,
-            NormalizedValues normalized, TextColumns texts, Contended contended) {
+    private NormalizedValues writeOnce(OpenForm form, Difference edit, Author author, Contended contended,
+            TextBatch batch) {
+        WrittenBatches written = new WrittenBatches(transactions.sql, form.document(), batch);
+        NormalizedValues normalized = write(form, written.isRepeated() ? edit.withoutTexts() : edit, author, contended);
+        written.store();
+        return normalized;
+    }
+
+    private NormalizedValues write(OpenForm form, Difference edit, Author author, Contended contended) {
+        DocumentKey document = form.document();
+        NormalizedValues normalized = form.normalized();
+        TextColumns texts = form.texts();
         Locale locale = author.locale();
         if (validation != null) {
             validation.check(edit, locale);

@@ -483,15 +483,15 @@ class LinkedTextTest {
     }
 
     @Test
-    void anEditIsNotLostWithTheAnswerToItsCommit() {
+    void anEditIsWrittenOnceIfTheAnswerToItsCommitIsLost() {
         var ada = create("A", "");
         inWrite = () -> Commits.beforeTheLinkLearns(() -> {
             inWrite = () -> {};
             throw new CannotGetJdbcConnectionException("lost");
         });
         save(ada, page -> append(page.notes(), " pump"));
-        assertThat(column("notes")).isIn("A pump", "A pump pump");
-        awaitTexts(ada, column("notes") + "|");
+        assertThat(column("notes")).isEqualTo("A pump");
+        awaitTexts(ada, "A pump|");
     }
 
     @Test

@@ -248,7 +248,7 @@ class RandomTextTest {
         String refused = returned.toString();
         words.forEach(word -> assertThat(stored.split(word, -1).length - 1).as("%s in %s", word, stored)
                 .isEqualTo(refused.contains(word) ? 0 : 1));
-        assertThat(stored.split(FATAL, -1).length - 1).isBetween(1, 2);
+        assertThat(stored.split(FATAL, -1).length - 1).isEqualTo(1);
         assertThat(words).filteredOn(refused::contains).hasSizeLessThan(words.size() / 4);
     }
 }

@@ -80,6 +80,25 @@ public final class Difference {
         }
     }
 
+    private Difference(Difference whole) {
+        restores = whole.restores;
+        before = whole.before;
+        after = whole.after;
+        whole.changed.stream().filter(cell -> cell.column.text == null).forEach(changed::add);
+        added.addAll(whole.added);
+        moved.addAll(whole.moved);
+        reordered.addAll(whole.reordered);
+        removed.addAll(whole.removed);
+    }
+
+    public Difference withoutTexts() {
+        return new Difference(this);
+    }
+
+    public boolean changesTexts() {
+        return changed.stream().anyMatch(cell -> cell.column.text != null);
+    }
+
     private void compare(Row old, Row row) {
         if (!row.isRoot() && (old.table != row.table || !old.parent().id.equals(row.parent().id))) {
             permit(old.table == row.table && !row.table.readOnly, row::listField, "This row cannot be moved there",

@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal.rows.model;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.internal.rows.OwnTables;
 import dev.thalweg.spring.internal.rows.restore.Deletion;
+import dev.thalweg.spring.internal.rows.text.WrittenBatches;
 import dev.thalweg.spring.internal.rows.transaction.Database;
 import java.util.Collection;
 import java.util.HashMap;
@@ -67,6 +68,7 @@ public final class RowKeys {
 
     public static int delete(JdbcClient sql, DocumentKey document) {
         Deletion.forgetAll(sql, document);
+        WrittenBatches.forgetAll(sql, document);
         return sql.sql("delete from thalweg_row_keys" + OF_DOCUMENT).params(document.tenantId(), document.documentId())
                 .update();
     }
