@@ -98,10 +98,10 @@ public final class WatershedSummaries {
             return retyped(message, message.clientId(), MessageType.SUMMARIZE, summary.proposal());
         }
         RawJson contents = message.contents();
-        return message.type() == MessageType.CONTROL && contents != null
-                && contents.value() instanceof JsonObject control && ACK.equals(control.get("type"))
-                && control.get("contents") instanceof JsonValue ack
-                        ? retyped(message, null, MessageType.SUMMARY_ACK, ack) : null;
+        JsonValue ack = message.type() == MessageType.CONTROL && contents != null
+                && contents.value() instanceof JsonObject control
+                && ACK.equals(control.get("type")) ? control.get("contents") : null;
+        return ack == null ? null : retyped(message, null, MessageType.SUMMARY_ACK, ack);
     }
 
     /** Returns a message with the same numbers, but another sender, type and contents. */
