@@ -1,4 +1,4 @@
-// Tells the kinds of stored changes apart. docs/specifications/rules.md lists them.
+// Tells the kinds of stored changes apart. docs/reference/rules.md lists them.
 
 import { same } from "../../stores/store.js";
 import type { StoredChange } from "../../thalweg.js";

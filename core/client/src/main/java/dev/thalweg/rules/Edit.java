@@ -41,6 +41,11 @@ public interface Edit<T> {
      * Returns whether other clients had edited any part of the document in a way that the author's client had not received
      * when the edit was made. That also holds for an edit that was made offline and is sent later. It is false if the edit
      * {@link #creates} the document.
+     *
+     * <p>Every batch counts, also one that adds a part or has no effect, and one of another tab of the same user. In
+     * doubt the result is true: for the edits of a container that has replaced another one, and for edits that were
+     * made again after a concurrent change of a schema. The edits that Fluid's clients resubmit count as made when they
+     * were sent again.
      */
     default boolean concurrent() {
         throw new UnsupportedOperationException();
@@ -59,6 +64,16 @@ public interface Edit<T> {
      * <p>A node that was replaced is one change if the new one has the same type and identifier. Without identifiers, that
      * holds for the nodes under the same key, while a replaced element of a list is a removal and an addition.
      *
+     * <p>A node counts as edited even if its value is the same as before. A node inside a moved one has not changed,
+     * and a node whose identifier was changed is a removal and an addition. Nodes with equal identifiers are one change
+     * wherever they are. Keys count as the same in one parent, or in parents that are one change themselves.
+     *
+     * <p>Nodes that the type does not know, and those below them, are not listed, but their ancestors are. An edit of a
+     * node that was removed earlier is not listed, because the node is listed as an addition if an undo brings it back.
+     *
+     * <p>The cost follows the changed places, their depth, and the size of the nodes that were added or removed. Values
+     * are decoded when the rule asks for them.
+     *
      * @param nodes a record or sealed interface of the rule's type
      * @throws IllegalArgumentException if no tree of the type has such nodes
      */
@@ -71,6 +86,9 @@ public interface Edit<T> {
      * or {@linkplain #changed(Class) replaced}. For a field with a list, map or record, any edit inside counts. No other
      * field is read.
      *
+     * <p>The two values of the field are compared. An edit inside counts by itself only if the field still has the same
+     * list, map or record.
+     *
      * @param field  the stored key, or else the name of the record's component
      * @param values the class that the type declares for the field; for a primitive type, its wrapper
      * @throws IllegalArgumentException if the type has no such nodes or no such field
@@ -81,6 +99,8 @@ public interface Edit<T> {
 
     /**
      * Returns the entries of a typed map, directory or OR-map that have another value, or the change of a typed cell.
+     *
+     * <p>The value before the first write of the edit is compared with the one after the last.
      *
      * @param values the class of the values of the part's codec
      * @throws IllegalArgumentException if the type declares no such part

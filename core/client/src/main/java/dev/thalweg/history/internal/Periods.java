@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * No period extends over the end of a block of messages. So a page needs only the blocks that it shows, and long sessions
  * offer several points to go back to. Only a page with very large messages ends inside a period, and divides it.
  * Each view of a page asks for the latest periods, so a cache keeps what has been read of each block.
+ *
+ * That cache has up to 8 MB on each node. A repeated request reads only the new messages, the last known one of each
+ * block, and the joins of the authors.
  */
 public final class Periods<X extends Exception> {
     /** The number of messages in a block. */

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * A second replica, the follower, begins in the earlier state and applies the log up to the present one. So its trees
  * have the shape of the earlier ones at first, and that of the present ones in the end, while its nodes stay the same
  * objects. Its strings and matrices follow their units through the copies that name them.
+ *
+ * Text, rows and columns that an undo or an earlier restore has brought back count as the originals if they have
+ * exactly the earlier content and place. In rich text, the marker and the line feed of a block belong to the text that
+ * they enclose, also after a split or a join.
  */
 public final class Lineage {
     /** Knows nothing, for a restore that only serves to list the differences of two states. */

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /*
  * The edits go from the root downwards. All ancestors of an array are in their final places when it is filled, so no node
  * is moved into itself. A node cannot be moved out of a removed one, so whatever removes nodes comes last.
+ *
+ * A node that has to come back into a field of an object or a map is always copied, because trees move only elements of
+ * arrays. The structures behind the handles in equal subtrees are restored although these subtrees are not compared.
  */
 final class TreeRestore {
     private final TreeMatch match;
