@@ -203,6 +203,7 @@ const sidebar = [
       page("File format", "specifications/event-file"),
       page("Storage formats", "specifications/storage"),
       page("Key-value journals", "specifications/key-value-journal"),
+      page("Journals and messages of the key-value store", "specifications/key-value-store"),
       page("Journals and messages of entities", "specifications/entities"),
       page("Linked documents", "specifications/linked-documents"),
       page("Table and routes of the inbox", "specifications/inbox"),

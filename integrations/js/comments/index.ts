@@ -134,6 +134,20 @@ function requireBody(body: string): string {
  *
  * Changes throw an error with the code `state` unless {@link canComment}, or if the thread or comment does not exist. They do
  * not check who has written a comment: that is up to a rule in the service.
+ *
+ * A thread follows its words:
+ *
+ * - It includes text that is typed or replaced inside them, also concurrently. Text that is typed before or after them
+ *   stays outside.
+ * - If some of them are deleted, or cut and pasted, it stays on the rest. If they are copied, it stays on the original.
+ * - If all of them are deleted or replaced, or only one character is left, it is `orphaned`, and keeps its `quote`. It
+ *   is on them again if the deletion is undone, or if they are typed again at their place.
+ * - It moves with them if they are cut and pasted, or dragged with their paragraph, even if it was added concurrently.
+ *   Words of one character do not take their thread along.
+ * - After a restore, it is on the words that it had in that version.
+ *
+ * A page follows the edits of all users and programs, from the first `new Comments` for a text until the document is
+ * closed.
  */
 export class Comments {
     readonly #anchors: Anchors | Targets;

@@ -1,4 +1,8 @@
 // Finds the suggestion that an edit continues, so that what a user does in one go is one suggestion.
+//
+// Besides an edit next to a suggestion of its author, these continue it: a format of a block whose content the author has
+// struck, and the deletion of a block that the author has lifted out of a list or quote. That deletion withdraws the
+// lifting.
 
 import { BLOCK_END, containersOf, NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
 import { combined } from "../internal/parts.js";

@@ -1,4 +1,8 @@
 // Tells the direct edits that the option counterOffers stores as suggestions.
+//
+// These are the edits of which all inserted characters would get the `$insertion` of another author, and those inside one
+// block that replace such characters, delete only suggested ones, or continue the latest counter-offer. Cuts and moves stay
+// direct.
 
 import type { Author } from "../comments/index.js";
 import { BLOCK_END, type Span } from "../internal/blocks.js";

@@ -1,4 +1,12 @@
 // What a direct edit adds to a suggestion shares its fate.
+//
+// - Characters get the `$insertion` of a suggestion if they are inserted inside it, as the rest of its last word, or in its
+//   row or column, unless they are moved. Behind the struck words of a replacement whose new words the user has just
+//   deleted, they get the `$insertion` of these.
+// - An empty cell of a struck row or column gets its deletions.
+// - A character gets `$format:KEY` if it has a value of KEY that its neighbour or the split block has as a suggestion.
+// - Characters that are moved within the text, by cut and paste, dragging or merging cells, keep their tags. Once a paste or
+//   an undo has put these back, a further paste is a copy, unless that is undone.
 
 import { BLOCK_END, NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
 import { consumed, growthOf } from "../internal/edits.js";

@@ -1,5 +1,8 @@
 // The undo steps of an editor while it suggests. The undo of the text cannot be used: it would change the base directly if a
 // suggestion has been accepted, or if the step was a direct edit.
+//
+// An undo withdraws the suggestions of its step, and suggests reverting its direct edits. It is refused if one of these
+// suggestions has been decided or withdrawn, has lost characters of the step, or has a successor by another author.
 
 import { NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
 import { consumed, transformEdits } from "../internal/edits.js";

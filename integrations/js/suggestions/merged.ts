@@ -1,5 +1,7 @@
 // Deleting the first row of a merged cell suggests moving that cell: it is struck, and a copy is inserted in the next row. A writer who
 // deletes the struck cell completes the move, because declining would otherwise remove the only copy.
+//
+// Until a writer decides, a merged cell in the first column appears in a row of its own instead.
 
 import type { Span } from "../internal/blocks.js";
 import { consumed } from "../internal/edits.js";

@@ -5,6 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A group of edits that are undone together: a call, a transaction, a run of typing, or what the application has chosen. */
+/*
+ * An acknowledged write to a key, a cell or a field replaces the step's previous write there, until the step is first
+ * undone. Pending writes stay apart, because the service can reject each. A tree replaces them with its next edit or
+ * undo. In a tree, no write is replaced across another kind of edit, or if the step has edited inside its value. In a
+ * matrix, none is replaced across an edit of rows or columns.
+ *
+ * The undo of the acknowledged edits is one batch. That of each pending edit is a batch of its own, which is withdrawn
+ * if the edit is rejected.
+ */
 final class Step {
     /** The number of its latest transaction, or 0. */
     int transaction;

@@ -187,6 +187,8 @@ public final class UndoRedoStackManager {
      * the step keeps only the last one and the value from before the first.
      *
      * <p>The undo of an edit that is still pending is a batch of its own. If that throws an exception, the later edits stay undone.
+     *
+     * <p>A restore in the middle of the step is a step of its own, and the later edits form another one.
      */
     public void beginUndoStep() {
         endGroup();

@@ -31,6 +31,18 @@ public final class Suggestions {
      * <p>Replacing words that a pending suggestion from a Word file also replaces makes a counter-offer, since accepting
      * both would join the two. The view then shows that suggestion, too.
      *
+     * <p>These changes are one stretch:
+     *
+     * <ul>
+     * <li>adjacent changes, and insertions or deletions that only spaces and digits separate, or text without a space
+     *     in a script that has spaces;
+     * <li>the cells of an inserted or deleted column;
+     * <li>consecutive blocks that move into other containers, as when paragraphs become a list.
+     * </ul>
+     *
+     * <p>A moved block is two suggestions: a deletion and an insertion. Two insertions have mostly the same words if
+     * more than half of the words of the shorter one are in the other.
+     *
      * @param author the user of the client's token
      * @throws IllegalArgumentException if the id of the author is empty
      */

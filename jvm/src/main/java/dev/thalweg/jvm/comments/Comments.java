@@ -106,6 +106,23 @@ public final class Comments {
      * of a link has comments. Its moderators are then those with the scope {@code doc:manage}, such as the backend. A
      * result of this method replaces that for its part and its documents.
      *
+     * <p>The rule has these corner cases:
+     *
+     * <ul>
+     * <li>It sees an edit when that arrives. If Ada deletes a thread offline while Bob replies, her deletion is
+     *     rejected, and the thread stays whole.
+     * <li>A user may move the anchor of others in an edit that also changes that text, but may not remove it. Without
+     *     an edit of the text, a user may put the anchor back on its quotation, extend it, or place it if its words are
+     *     gone.
+     * <li>An undo is rejected if it would bring back a resolution under the name of another user.
+     * <li>A restore keeps the comments, so every writer may make one. If the restore names their part, it counts as an
+     *     edit of each comment that differs.
+     * <li>A reply must have the text and the quotation of its thread. Times are not compared with the service's clock.
+     * <li>A thread that was stored with values above the limits can still be answered, edited, resolved and deleted:
+     *     such a value is accepted if the edited comment had it before, or if a reply copies it from a comment that the
+     *     same edit does not write. An undo that would bring back such a deleted thread is rejected.
+     * </ul>
+     *
      * @param documents selects documents by their ids
      */
     public static EditRule<Comments> rule(String part, Predicate<String> documents) {

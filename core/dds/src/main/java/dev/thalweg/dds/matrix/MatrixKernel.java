@@ -44,6 +44,11 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a matrix. Rows and columns are two sequences whose lines have an identity, and a cell belongs to
  * a pair of lines. A write is read in the view of its sender, so it finds its cell wherever that has moved.
  */
+/*
+ * A client without a store does not resubmit a write to a row or column that one of its later pending edits removes. It
+ * sends the write if that removal is rejected. The writes of an undo or redo are always resubmitted, so that they are
+ * rejected together with its removals.
+ */
 final class MatrixKernel
         implements
         IndependentKernel<MatrixOperation, MatrixEvent>,

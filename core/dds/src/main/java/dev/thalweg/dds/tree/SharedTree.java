@@ -36,6 +36,14 @@ import org.jspecify.annotations.Nullable;
  * as well if the tree is quarantined because its summary is invalid or has an unknown version.
  *
  * <p>Compatible with Fluid's SharedTree.
+ *
+ * <p>An edit takes time in proportion to the depth of its node, times the logarithm of the lengths of the arrays on the
+ * way. A concurrent operation also takes time for the commits that its sender had not seen and for the receiver's
+ * pending ones, once for a series of operations of one sender. A summary takes time for the whole tree and for the
+ * commits after the minimum sequence number.
+ *
+ * <p>Removed nodes and their empty places in arrays are freed some time after the minimum sequence number has passed
+ * the last commit that uses them, unless an older commit of this client can still be undone.
  */
 public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> {
     /** The channel type. It needs a container with an ID compressor. */

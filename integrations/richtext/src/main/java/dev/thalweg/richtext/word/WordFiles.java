@@ -51,6 +51,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Imports and reviews write in the names of others. So the client must be allowed to edit the text, and must be a
  * moderator if the comments have {@linkplain Comments#rule their rule}.
  *
+ * <p>The {@linkplain dev.thalweg.richtext.word package} describes how imports, reviews and redlines treat each kind of
+ * content.
+ *
  * @param <T> the data types in the document
  */
 public final class WordFiles<T> {

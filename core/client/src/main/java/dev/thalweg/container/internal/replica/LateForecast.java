@@ -20,6 +20,8 @@ import java.util.List;
 /*
  * It does not search the document for a second handle to a structure, so it can take a harmless batch for late. The
  * author then finds that out, and sends the batch again.
+ *
+ * All other late batches cost a load of the replica.
  */
 final class LateForecast {
     private final ContainerRuntime container;

@@ -23,6 +23,13 @@ import java.util.stream.Stream;
  * Finds the changes of exported pictures that have kept their names. They are reported instead of suggested, because
  * other bytes can also be a compressed copy. A report quotes only the returned file; see {@code Snapshot.origin}.
  */
+/*
+ * A picture is recognized by its name, and its checksum is compared with that of the attachment. So the exported
+ * attachments are downloaded, one at a time, and exports turn off Word's automatic compression. LibreOffice converts
+ * WebP to PNG, so a WebP picture that comes back in another format counts as unchanged if it has the same width and
+ * height in pixels. A picture of an export counts as resized if its size differs by more than one pixel. The omission
+ * ends with the picture's alternative text or name.
+ */
 final class ChangedPictures {
     /* Word processors round sizes to their own units. */
     private static final int TOLERANCE_PIXELS = 1;

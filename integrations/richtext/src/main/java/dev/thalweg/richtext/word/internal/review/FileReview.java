@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  * the later edits. A draft of that point could do the latter, but would neither tell the conflicts nor keep the base if
  * both sides have changed a format.
  */
+/*
+ * A client merges only one file into a document at a time. If another edit is stored first, the client prepares the
+ * merge again. Its third attempt is stored in any case.
+ */
 public final class FileReview {
     /*
      * A review relates five texts. The classes of this package use these names for them:

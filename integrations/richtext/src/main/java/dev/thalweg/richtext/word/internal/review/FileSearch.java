@@ -17,6 +17,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the stored file from which an uploaded one was made: by its properties, or else by its words. */
+/*
+ * A file without properties is compared with each stored file and each remembered export. Each of the two must have
+ * half of the other's Phrases. Of such files, the search takes the one that explains most of the upload. It reads one
+ * file at a time, so it takes longer with each round. Properties that the imported file already had are ignored.
+ */
 public final class FileSearch {
     /* The share of their phrases that each of two files must have of the other. */
     private static final double MIN_SHARE = 0.5;
