@@ -39,6 +39,9 @@ import software.amazon.awssdk.utils.Md5Utils;
 /*
  * All requests are idempotent, so the client may repeat them. Keys are deleted one by one, because DeleteObjects needs a
  * checksum on whose algorithm the SDK and other servers than Amazon's disagree.
+ *
+ * Uploads have the header Content-MD5. Only the error NoSuchKey means that bytes are missing. A copy counts only if the
+ * body of the response confirms it; if the bucket refuses it, the service reads and writes the bytes.
  */
 public final class S3AttachmentStore implements AttachmentStore {
     private static final String TYPE = "application/octet-stream";

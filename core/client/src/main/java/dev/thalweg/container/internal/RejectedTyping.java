@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  * and would be saved behind a gap. So a rejected burst is sent again with the keys that continue it, until the service
  * accepts them all, or the user pauses or edits another place. Only then are they withdrawn.
  */
+/*
+ * Joining begins after 16 rejections in a row with the same reason in one string or tree. If the joined batch is
+ * rejected with that reason, all its parts are withdrawn. If it is rejected with another one, they are sent separately.
+ * With a typing interval, a pause is one second, and the reason does not matter.
+ */
 public final class RejectedTyping {
     /** The number of keys in a row that are decided separately. */
     public static final int SEPARATE_KEYS = 16;

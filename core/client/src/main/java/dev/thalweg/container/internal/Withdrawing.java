@@ -46,6 +46,10 @@ import org.jspecify.annotations.Nullable;
  * The shortcuts do not cover rows, columns, or scattered places of a text. Rejecting the later edits together would be
  * faster, but would take back permitted ones. Building a new container from the store, as discardPending does, would
  * end editors, carets and undo stacks, and stored positions are wrong without the rejected batch.
+ *
+ * No other batch depends on one that only writes to keys of maps and directories, to cells, counters and cells of
+ * matrices, or to structures without further pending edits, unless an undo is pending there. A tree rebases its later
+ * edits only if one uses the same nodes, or if others have edited the tree.
  */
 final class Withdrawing {
     /** The number of pending batches above which the shortcuts are taken. */

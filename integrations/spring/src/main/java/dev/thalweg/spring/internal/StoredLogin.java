@@ -20,7 +20,12 @@ import org.springframework.util.ReflectionUtils;
  *
  * @param logout the mark of the latest logout that has kept the session; empty if there was none
  */
-/* It uses reflection, because the starter works with the Spring Session of each supported Spring Boot, and without one. */
+/*
+ * The starter reads the stored session before the first token, and six times in the next minute. It refuses the token,
+ * or revokes the id, if that session is gone or has another mark.
+ *
+ * It uses reflection, because the starter works with the Spring Session of each supported Spring Boot, and without one.
+ */
 record StoredLogin(Object repository, String sessionId, String logout) {
     private static final System.Logger LOG = SafeLog.of(StoredLogin.class);
     private static final String REPOSITORY = "org.springframework.session.SessionRepository";

@@ -6,6 +6,9 @@ import java.net.URI;
  * A service where users have an account already. Its identifier is part of stored identities and must not change. Its
  * issuer can change only with {@link AccountOptions#withSameUsers}.
  */
+/*
+ * The providers are tested with the npm package oidc-provider, and with an imitation of GitHub.
+ */
 public sealed interface LoginProvider {
     /** Returns the name in URLs, for example {@code google}. */
     String id();

@@ -24,6 +24,11 @@ import org.jspecify.annotations.Nullable;
  * outside of secure contexts: every append names the version that it expects.
  *
  * The summary is a record and not the snapshot of the stream, which IndexedDB would rewrite with each append.
+ *
+ * The client writes a new summary when the changes are as large as the last one, or an eighth of that after a second
+ * without changes, and at least 64 KiB. So a stream has at most about twice the size of the document, plus its unsent
+ * edits and kept documents. A program that lacks a data structure of the document uses the service's summaries instead
+ * of its own.
  */
 final class StoreSlot {
     private static final int MIN_BYTES = 64 * 1024;

@@ -50,6 +50,18 @@ import org.jspecify.annotations.Nullable;
 /*
  * Summaries cannot change, so it stores a new chain of them, and makes that the document's in one transaction. Each step
  * leaves a valid document, and a repeated request completes an interrupted one.
+ *
+ * An erasure has these steps:
+ *
+ * 1. Find the first point, at or after the requested one, for which no later operation was made without having seen all
+ *    operations up to it. Apply the later operations to that point. If one of them edits an unreferenced structure, or
+ *    contains a copy of a tree that was removed before the point, and no later one brings that back, search again from
+ *    that operation. The request then fails with 409 unless it was for the latest point.
+ * 2. Store the summaries from that point on without what was deleted, and without the surroundings of comments.
+ * 3. Move the document's ref, in one transaction with the acknowledgements that name the latest summary, and with the
+ *    messages that change.
+ * 4. Delete or replace the named versions, and then delete the objects that nothing needs and the earlier messages.
+ * 5. In a folder, overwrite appends.log and empty the write-ahead log.
  */
 final class HistoryRewrite {
     /* The parents of the summary with which an erased history begins. Without any, it would be that of the creation. */

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /*
  * A failure can be that of one key, and a long wait that of a large file. So both only start a probe, which reads the marker
  * of the database. While the probe fails, calls fail at once, and hold neither memory nor the connections of browsers.
+ *
+ * The probe also runs once a minute, and a wait is long after a second. It fails after ten seconds. An instance makes
+ * at most 16 calls at a time, each for at most two minutes, and they can occupy half of request-memory.
  */
 final class Bucket implements AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(Bucket.class);
