@@ -25,11 +25,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe.
  */
-/*
- * The log of a document gets a snapshot when it has at least 256 records, which together are four times as large as the
- * previous snapshot. So however large a text is, snapshots add at most about a quarter to the bytes written for edits.
- * In Node.js they add half, because the file is rewritten.
- */
 public class DeviceStore {
     /** The start of the names of streams of texts in the earlier format, which has no tenants. */
     public static final String UNASSIGNED = "text/";

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 /*
  * A read begins with the last known record. If that is gone, the stream was compacted, cleared or restored, and is read
  * from its start; the id of the log and its version tell which.
+ *
+ * A snapshot is written when there are at least MIN_RECORDS, which together are SNAPSHOT_RATIO times as large as the
+ * previous snapshot. So however large a text is, snapshots add at most about a quarter to the bytes written for edits.
+ * In Node.js they add half, because the file is rewritten.
  */
 public final class DocumentLog {
     private static final int PAGE = 256;
