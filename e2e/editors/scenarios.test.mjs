@@ -1,4 +1,4 @@
-// Concurrent edits of two users, on both kinds of text and in both orders. docs/editors/prosemirror.md has the surprising results.
+// Concurrent edits of two users, on both kinds of text and in both orders. docs/editors.md has the surprising results.
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 import { getSchema } from "@tiptap/core";

@@ -34,6 +34,12 @@ const plugins = Facet.define<ViewPlugin<Connection>>();
  * end: the caret passes it, and nothing is inserted inside it.
  *
  * U+FFFC and halves of surrogate pairs are removed from a change, and reported to `onRemoved`. Deleting one half deletes the pair.
+ *
+ * To show another text, or to change `readOnly`, replace the extension in a `Compartment`. It needs no CSS. Other users see only the main
+ * selection.
+ *
+ * The editor shows no formatting. The attributes and markers of a rich text stay stored, and a marker is shown as the character U+FFFC. Typed
+ * text has no attributes.
  */
 export function collaboration(options: BindingOptions): Extension {
     const policy = new Policy(options);

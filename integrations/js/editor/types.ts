@@ -11,11 +11,21 @@ import type { Container, Handle } from "../thalweg.js";
  *
  * The toolbar is one tab stop, in which the arrows, Home and End move. Tab and Shift+Tab change the level in a list and the cell in a
  * table, and Ctrl+K edits the link. Details are always open, and the classes of a linked column have no effect in the editor.
+ *
+ * The editor shows all content of the standard schema. Rules such as `thalweg-editor h2 { … }` style the text.
+ *
+ * - Words that are pasted from a web page lose that page's font and size.
+ * - Unreadable colours are shown darker, lighter or on a dark background, and stay stored as they are.
+ * - A picture is always a block. One inside a paragraph appears between its two parts, and a link around it is not shown.
+ * - Words that are typed over the label of a link stay in the link, until the user types two spaces or moves the caret.
+ * - Mentions, emojis, formulas and players are labelled boxes. Users can move and delete them, but not add any.
  */
 export interface EditorProperties {
     /**
      * The document. The `name` in its token, or else the `id`, appears at the user's cursor. The element shows its children until it has
      * this and `text`.
+     *
+     * When the document is loaded again, set the new container.
      */
     container?: Container | null | undefined;
     /**
@@ -25,6 +35,12 @@ export interface EditorProperties {
      * When it gets another text, uploads continue into the previous one. If the focus was in the editor, it moves to the element itself,
      * so that further keys do not change the new text. The last ten edited texts behind handles keep their undo steps, until the element
      * leaves the page or gets another container.
+     *
+     * These texts keep their steps only while their comments and suggestions stay the same. Undo reverts only edits of the shown text, unless
+     * the document has `undoAll`. The user's cursor leaves the previous text. An unsent comment appears again with its text, and "Suggest
+     * changes" is remembered for each text. If an upload into a previous text fails, the editor says so, and `thalweg-status` offers the file.
+     *
+     * The editor is read-only if the token may not edit the part that leads to the text.
      */
     text?: string | SharedString | Handle | null | undefined;
     /**
@@ -39,6 +55,8 @@ export interface EditorProperties {
      * picture with a side of more than `maxSide` pixels is scaled down, and one that then exceeds `maxBytes`, by default 10,000,000, is refused.
      *
      * Attached pictures are shown without this property, too.
+     *
+     * Pictures have the formats and limits of `AttachedImages`.
      */
     attachments?: boolean | { readonly maxBytes?: number | undefined; readonly maxSide?: number | undefined } | undefined;
     /**
@@ -61,6 +79,8 @@ export interface EditorProperties {
      * It does not limit the content: shortcuts, pasting and other clients can still add any format. By default, it is
      * `"undo redo | style | bold italic underline strike link clear | bullets numbers list-outdent list-indent quote align | picture
      * picture-text table"`.
+     *
+     * `indent` and `outdent` act on paragraphs and on list items.
      */
     tools?: string | undefined;
 }

@@ -58,6 +58,8 @@ const connected = new WeakSet<Quill>();
  * - Text with an unknown mark is plain. What is typed inside it gets the mark.
  *
  * Other users see the caret at the end of a selection, because Quill's selections have no direction.
+ *
+ * Undo has the source `api`, too. The binding needs no CSS of its own, and Quill may come from a script tag.
  */
 export function collaboration(quill: Quill, options: BindingOptions): Collaboration {
     if (connected.has(quill)) {

@@ -12,6 +12,19 @@ import type { CommonProperties } from "../types.js";
  *
  * A comparison offers the named versions, the loaded entries and the present. It shows each changed field with both values, added and
  * removed rows, and each changed text with its deleted and inserted words, also without the property `text`.
+ *
+ * In a linked document, changes by code that writes the table directly have the author "Database", which is the message `databaseUser`. The
+ * element quotes a comment only as it reads now, and a deleted one not at all.
+ *
+ * Each change of a field, a row or a text has a button that takes back only that change, unless its column is read-only. The preview of a
+ * restore includes pictures, formats, links and tables, and says what will stay or may be recalculated. Afterwards, the element says what has
+ * happened.
+ *
+ * The element loads nothing while it is hidden, so it can be in a `dialog` or a tab. Beyond the latest 100 messages, it loads the changes when
+ * it approaches the window or gets the focus. Until then, a printed page has only the list. With the in-memory service of JavaScript, it has
+ * periods and versions, but no changes and no restore.
+ *
+ * To show an earlier state in your own layout, listen for the event `thalweg-preview`, and pass its `detail.sequenceNumber` to `openAt`.
  */
 export interface HistoryProperties extends CommonProperties {
     /**

@@ -19,6 +19,11 @@ import type { CommonProperties } from "../types.js";
  * that of a `data-set` button. If the user reloads while a rejected value is in its control, both the control and a notice have it.
  *
  * The element sets none of the listeners of which a container has only one: `onUnsentWork`, `onStoreFailure` and `replaceWhenOutdated`.
+ *
+ * A notice calls a node by its field `title`, `name`, `label` or `subject`, or else by its first text. It repeats neither a rejection that a
+ * form or a thread shows, nor an item that the page has taken over.
+ *
+ * While a mouse button is down, the element waits for up to a second before it changes, so that its neighbours stay under the pointer.
  */
 export interface StatusProperties {
     /**

@@ -29,6 +29,17 @@ export type FindUsers = (query: string, signal: AbortSignal, thread?: { readonly
  * - If the element is moved or removed, or its container or its text is replaced, the next element in this page that shows the same comments to the
  *   same user has the comment.
  * - After a reload, it returns when the user opens the document again. Without a store, the browser asks before they leave.
+ *
+ * If the service rejects a comment, its words are put back into their box with the reason. After a reload, `thalweg-status` shows them instead.
+ * A menu above a new comment lets the user choose the row or the whole document instead of the selected words or field. Users can accept or
+ * decline all suggestions that pass the filter.
+ *
+ * The suggestions of one call of an agent are a group, and so are its proposed values. Each keeps its own card, but buttons such as "Accept
+ * these 60" decide on all members of the group that pass the filter. To make an exception, decide on that member first.
+ *
+ * After a user has accepted, declined, applied or resolved something, the element offers "Undo". That is a new edit: other users have seen the
+ * decision, and the history has both. The offer ends with the user's next decision or input in the form, and for suggestions also with their
+ * next edit of the text.
  */
 export interface ThreadsProperties extends CommonProperties {
     /**
@@ -70,10 +81,13 @@ export interface ThreadsProperties extends CommonProperties {
      * in "Tent · Price". In a form with more than 100 controls and rows, the menu of a new comment has the fields of only the row where
      * the user was.
      *
-     * A proposed value is applied through its control:
+     * A thread on a field can propose a new value. "Apply" writes the value and resolves the thread, as one edit of the user who applies it.
+     * "Resolve" declines the proposal. Any commenter can store a proposal, so the value is applied through its control:
      *
      * - Apply is disabled if the value has another type, is none of the choices or violates a constraint such as `max`. It is also
      *   disabled if the user may not comment, or the control is disabled or read-only.
+     * - Apply is disabled if the field no longer has the old value.
+     * - For a component that `useField` binds, only the schema of the field and the option `editable` are checked.
      * - Apply is missing if the page has no bound control for the field, a value is an object, or the thread is internal. An interface
      *   of your own, such as a grid, reads the `proposal` of the thread.
      * - The values of a group whose own Apply is enabled are written in one edit. If a rule rejects an edit, the reason appears at the
@@ -96,6 +110,8 @@ export interface ThreadsProperties extends CommonProperties {
      *
      * If the element is not beside the editor, `margin` shows a list, and the selected thread in a sheet at the bottom of the window.
      * While the list is out of sight, a bar there has the number of open items, and buttons for the next one and for suggesting changes.
+     *
+     * For a sidebar with a scroll bar of its own, keep the default.
      */
     layout?: "list" | "margin" | undefined;
     /**

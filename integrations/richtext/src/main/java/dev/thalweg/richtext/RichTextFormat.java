@@ -32,6 +32,14 @@ import org.jspecify.annotations.Nullable;
  * <li>An image that is alone in its paragraph becomes a block. One among text or in a link becomes an inline image.
  * <li>An export shows an unknown block as a paragraph if it has text, and leaves out other unknown content.
  * </ul>
+ *
+ * <p>The input is a string, so decode a file with its character set first.
+ *
+ * <p>In a Word file that was imported with {@code withOriginals}, the labels of clauses are computed, so your version
+ * need not renumber them. A new block that begins with a label, such as {@code 4.2}, becomes a clause. In Markdown,
+ * write {@code 5\.}, because {@code 5.} begins an ordinary list. Tell a language model to keep the {@code span}
+ * elements of references and notes: a number in their place is ordinary text. New notes, and references to other
+ * clauses, need JSON or an editor.
  */
 public final class RichTextFormat {
     /**
@@ -48,6 +56,9 @@ public final class RichTextFormat {
      * <li>A new clause inherits each format that it does not name from the last clause at its level. Other new content
      *     inherits nothing. The same holds for {@link #JSON}.
      * </ul>
+     *
+     * <p>A page that was downloaded from Google Docs has no checkboxes, and its struck items are reported as omissions.
+     * Copy a checklist from the editor instead.
      */
     public static final RichTextFormat HTML = new RichTextFormat(Format.HTML, Schema.STANDARD, InputLimits.STANDARD);
     /**
@@ -178,6 +189,8 @@ public final class RichTextFormat {
 
     /**
      * Like {@link #withAttachmentUrls}, with data URLs that contain the images.
+     *
+     * <p>Read the bytes for the paths of {@link RichTexts#attachments} with {@code readBlob} of the document.
      *
      * @param bytes by path. An image keeps its path if it is missing here, or is no PNG, JPEG, GIF, WebP or AVIF
      */

@@ -107,6 +107,17 @@ public final class RichTexts {
      * Applies the differences between two versions in Markdown. Use this if the text may have changed since you read
      * it: unlike {@link #setMarkdown(CollaborativeText, String)}, it does not revert those changes.
      *
+     * <p>If another user has changed other words meanwhile, even in the same paragraph, the text has both changes.
+     * These cases are conflicts:
+     *
+     * <ul>
+     * <li>If both have changed the same word, the text has both new words.
+     * <li>If your version deletes a block whose text the user has changed, the block stays.
+     * <li>If your version changes a block that the user has deleted, your version of the block is inserted.
+     * <li>A block that your version moves is deleted and inserted, so what the user types in it concurrently stays
+     *     behind.
+     * </ul>
+     *
      * @param original what {@link #toMarkdown} returned earlier
      * @param revised  your version of it
      */
