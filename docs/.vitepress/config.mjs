@@ -158,7 +158,6 @@ const sidebar = [
       page("Comments", "reference/comments"),
       page("Rich text in Java", "reference/rich-text"),
       page("Word files", "reference/word"),
-      page("Redlines", "reference/redlines"),
       page("AI agents", "reference/agents"),
       page("The service", "reference/service"),
       page("Embedded service", "reference/embedded"),

@@ -79,6 +79,8 @@ const texts = new WeakMap<SharedString, Runs>();
  * The suggestions of one text, and whether this user's editors make some. It needs no editor, and need not be closed.
  *
  * Changes that the user may not make throw an error with the code `state`.
+ *
+ * Each decision is one edit, which can be undone; a redo decides again. The author of a suggestion can undo it until it is decided.
  */
 export class Suggestions {
     readonly #container: SuggestedContainer;

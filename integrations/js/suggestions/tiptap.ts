@@ -36,6 +36,9 @@ const decision = (command: typeof acceptSuggestion) => (id?: string, options?: D
  * const extensions = [StarterKit.configure({ undoRedo: false }), Collaboration.configure({ text, container, suggestions }),
  *     SuggestionHighlights.configure({ suggestions })];
  * ```
+ *
+ * The CSS variables `--thalweg-insertion`, `--thalweg-deletion` and `--thalweg-format` set the colours, and the option `colorOf` gives each
+ * author one.
  */
 export const SuggestionHighlights = Extension.create<HighlightOptions>({
     name: "thalwegSuggestions",

@@ -51,6 +51,16 @@ export interface ThreadsProperties extends CommonProperties {
      * The result of `openInternal`, or its promise. The element adds the internal threads for each of `comments`. While the promise is
      * pending, and after it has failed, a new thread is for everyone only if the user chooses that. Keep the same promise between
      * renderings.
+     *
+     * If the user chooses "Internal" for a reply to a suggestion or a shared thread, that starts an internal thread on the same words or field.
+     * Edits, and replies in an internal thread, have the audience of their thread. In an internal thread, the default picker for mentions offers
+     * only users of the internal document, and the function `users` gets `{ internal }` as its third argument. Going to an internal thread
+     * selects nothing that other users could see.
+     *
+     * The element says that internal notes are unavailable if their document cannot be opened, as at a full quota, or takes more than four
+     * seconds. It does the same when that document is closed, as when a user has left the staff and their token expires or is revoked. The
+     * internal threads then leave the page, and an unsent note stays internal: it can only be copied or cancelled. While the user cannot write
+     * to the internal document, a new thread is sent only after they have chosen "Everyone".
      */
     internalDocument?: Pick<InternalDocument, "comments"> | PromiseLike<Pick<InternalDocument, "comments"> | undefined> | undefined;
     /**
@@ -65,6 +75,8 @@ export interface ThreadsProperties extends CommonProperties {
      * The thread of a decided suggestion shows the change, and is listed among the resolved ones once its words are gone. It tells the
      * decision from the present words. So it says only "accepted or declined" after these were edited, for the format of a block, and if
      * Java has started the thread.
+     *
+     * For a text that is an initial object, the tab remembers the tick of "Suggest changes" across a reload.
      */
     suggestions?: Suggestions | undefined;
     /**

@@ -124,6 +124,8 @@ public final class AgentTools {
      * <p>A new value must be one that the type can read. It has no identifiers and no handles: rows get new
      * identifiers, and a string in place of a rich text becomes a new text. A row can move only within its part.
      *
+     * <p>If the user may not edit such a part, {@code set} fails instead of proposing.
+     *
      * @throws IllegalArgumentException if the type lacks one of the parts
      */
     public AgentTools mayEdit(String... parts) {
@@ -142,7 +144,39 @@ public final class AgentTools {
         return new AgentTools(name, documents, description, layout, Objects.requireNonNull(search, "search"));
     }
 
-    /** Returns the tools for reading, changing and undoing, in this order, and then that of {@link #finder}. */
+    /**
+     * Returns the tools for reading, changing and undoing, in this order, and then that of {@link #finder}.
+     *
+     * <p>{@code read_NAME} returns a page of 8,000 characters by default. The model can also ask for one path, the
+     * lines with some words, an outline, or one section such as {@code 4.1(a)}. It sees only the threads of the
+     * declared parts and of the whole document. Each line of a text begins with a vertical bar, and comments and values
+     * are quoted as JSON, so no content can pass as a line of the tool. Results are meant for models, and their layout
+     * can change between releases:
+     *
+     * <pre>{@code
+     * version 12
+     * /order {"due":"2030-05-01","status":"DRAFT"}
+     * /order/items/0 {"amount":3,"article":"Lamp"}
+     * thread 7f3a on /order/items/0/amount, proposing 3 -> 4: Assistant for Ada: "One may break."
+     * /order/payments/0 {"$type":"Voucher","amount":5}
+     * /terms:
+     * | Payment is due within **90 days**.
+     * pending, by Bob: "90" -> "30", giving "Payment is due within 30 days."
+     *
+     * | Notice is due within 90 days.
+     * thread 91c2 on "Notice": Bob: "In writing?"
+     * }</pre>
+     *
+     * <p>In {@code change_NAME}, the operation {@code replace_all} matches whole words in the same case. It skips and
+     * reports plurals and other forms, as well as words that another author's suggestion inserts or deletes. It does
+     * not change the addresses of links, computed labels, or the headers and footers of a Word file. A replacement is
+     * refused if it would take the place of a suggestion by the agent's user.
+     *
+     * <p>{@code undo_NAME} takes back an edit by the same user's agent. It fails if another user has since changed one
+     * of its fields, rows or plain words. Suggestions that were decided or revised stay, and so do threads that were
+     * answered. Suggestions and comments that the edit itself has deleted do not come back. Users can also revise and
+     * withdraw the suggestions and comments of their agents.
+     */
     public List<AgentTool> tools() {
         Definitions definitions = new Definitions(name, description, layout);
         Documents all = new Documents(documents, layout);

@@ -32,6 +32,12 @@ import org.jspecify.annotations.Nullable;
  * <p>An erasure can delete edits whose events have not been delivered yet. The comments, resolutions and pending
  * suggestions of the document are then reported again, with their usual ids and an empty {@link ReviewEvent#user()}.
  * An edited comment also gets a {@link ReviewEvent.Edited}. Other erased events, including deletions, are lost.
+ *
+ * <p>{@link #onEdited}, {@link #onDeleted} and {@link #onReopened} tell which earlier events are outdated. Deleting a
+ * document or a tenant causes no event.
+ *
+ * <p>An imported document causes events for its history since the first start of the projection. So compare an event's
+ * {@link ReviewEvent#time()} with the present before you send a mail.
  */
 public final class ReviewEvents {
     /**
@@ -117,6 +123,11 @@ public final class ReviewEvents {
      * <p>A mention with a key that is moved to another text of its document causes no further event, but a copy does.
      * For that, the projection remembers the last 50,000 keys in memory. So a move after a restart can cause a second
      * event, with another id.
+     *
+     * <p>Give each mention in a text a random {@code key}, as {@code mentionPicker} of {@code thalweg/elements} does.
+     * Otherwise a new mention can get the same event id as a deleted mention of that user, and your table drops it as a
+     * duplicate. To link to the row that has the text, use the last of the event's {@code identifiers()}, because the
+     * indexes in its {@code path()} change.
      */
     public ReviewEvents onMention(Handler<? super ReviewEvent.Mentioned> handler) {
         return on(ReviewEvent.Mentioned.class, handler);

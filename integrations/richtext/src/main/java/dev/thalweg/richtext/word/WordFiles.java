@@ -327,6 +327,10 @@ public final class WordFiles<T> {
      * <p>If the text has exactly the characters of the file but no base, as after an erasure, the call only stores the
      * file.
      *
+     * <p>The text has no margins, columns, page breaks, spacing or borders, and no widths or backgrounds of cells. A
+     * light colour is left out if it is readable only on a background that is lost. Content controls, checkboxes and
+     * fields other than hyperlinks become their shown text.
+     *
      * @return what could not be kept, each thing once; fails with the code 409 if the document already has a text
      */
     public CompletableFuture<List<Omission>> create(ThalwegClient client, String id, byte[] file) {
@@ -385,6 +389,25 @@ public final class WordFiles<T> {
      * in the page. If the history no longer has its beginning, an omission of the kind {@code difference} quotes its
      * words that the base lacks.
      *
+     * <p>The other parts of the base are copied unchanged, apart from Thalweg's properties and the setting that tracks
+     * changes. Pending suggestions keep their times. Words that are typed into a suggestion of your own side get its
+     * author. A change stays tracked until the other side decides on it. The {@linkplain dev.thalweg.richtext.word
+     * package} says how each edit is tracked.
+     *
+     * <p>Besides the omissions of an export, a redline has these kinds:
+     *
+     * <ul>
+     * <li>{@code reference}: its target is deleted. A field of the base keeps its old text, and a new one becomes the
+     *     text {@code [?]}.
+     * <li>{@code field}: the file has a table of contents, which is not updated, or an edited content control is bound
+     *     to data, from which Word can fill it again.
+     * <li>{@code section}: a deleted or joined paragraph ends a section. Its words are deleted, and its mark stays.
+     * <li>{@code object}: a text box, shape or formula stays although its paragraph is deleted.
+     * <li>{@code change}: the width, alignment or header of an existing cell, the height of lines, a hidden paragraph
+     *     that is to be shown, or new words in a row or column whose deletion is pending. It is also reported if Word
+     *     joins two paragraphs that the text keeps apart, or gives them another format.
+     * </ul>
+     *
      * @param author gets the direct edits, also those inside a suggestion of the other side, which the history tells.
      *               Otherwise, pending suggestions keep their authors
      * @return also fails with the code 404 if there is no such file, and with 422 if it is damaged
@@ -398,6 +421,10 @@ public final class WordFiles<T> {
 
     /**
      * Lists the changes and omissions that {@link #redline} would have now, and stores nothing.
+     *
+     * <p>The untracked changes include those of words, addresses of links, levels of clauses and strikethrough, but not
+     * those of other formats. The omissions, like those of {@link #cleanCopy}, name each header, footer, text box and
+     * hidden text whose words are not in the other side's oldest stored file.
      *
      * @return fails like a redline
      * @throws IllegalStateException without {@link #withOriginals}

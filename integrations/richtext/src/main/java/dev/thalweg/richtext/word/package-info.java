@@ -110,9 +110,15 @@
  * <dt>a split or a join
  * <dd>a tracked paragraph mark
  * <dt>a deleted paragraph
- * <dd>a deletion. Page breaks and objects that the text does not show stay
+ * <dd>a deletion, with its notes and hidden words. Page breaks and objects that the text does not show stay
+ * <dt>a moved paragraph
+ * <dd>a deletion and an insertion. Fields other than references become text
+ * <dt>an edit inside a field, such as a date
+ * <dd>a deletion of the whole field, and its new words as text
+ * <dt>merged or split cells
+ * <dd>a replacement of the rows
  * <dt>a new or changed link
- * <dd>an inserted {@code HYPERLINK} field
+ * <dd>an inserted {@code HYPERLINK} field, and a deletion of the old link
  * <dt>a reference whose label has changed
  * <dd>a tracked replacement of its shown text. The field stays
  * <dt>a new reference
@@ -125,7 +131,7 @@
  * <dd>a new table whose columns keep their proportions. For a suggested column, it has the name of that author, except
  *     in cells that we have edited
  * <dt>a new, resized or described picture
- * <dd>an inserted picture in the line of text
+ * <dd>an inserted picture in the line of text, and a deletion of the old picture
  * <dt>threads, replies and resolutions
  * <dd>comments. Those of the base stay only while their threads exist
  * <dt>a revised or withdrawn change of an earlier redline
@@ -141,6 +147,11 @@
  * not restore the level of a clause when that change is rejected.
  *
  * <h2>Changes of the other side</h2>
+ *
+ * <p>A tracked change of theirs stays as it is while it is pending, or if it concerns what the text lacks, such as a
+ * footer. An accepted one is not tracked in later redlines. Deleting words that they have struck accepts that deletion.
+ * A declined insertion gets our deletion inside it, and a declined deletion is followed by our insertion of the same
+ * words. A declined format gets our tracked format, whose rejection gives theirs.
  *
  * <p>Words that we type into their suggestion get its tag. A redline finds their authors in the history, and tracks
  * them as ours. It treats a tracked change of theirs as follows in special cases:
