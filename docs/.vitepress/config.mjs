@@ -161,7 +161,6 @@ const sidebar = [
       page("AI agents", "reference/agents"),
       page("The service", "reference/service"),
       page("Embedded service", "reference/embedded"),
-      page("Managing documents", "reference/managing"),
       page("Erasure", "reference/erasure"),
       page("Tokens and revocation", "reference/access"),
       page("Accounts", "reference/accounts"),

@@ -25,6 +25,9 @@ import java.util.function.Predicate;
  *
  * <p>A document counts as failed after ten attempts that such edits or other temporary errors have prevented.
  *
+ * <p>Rules see the user of the client. If a rule forbids changes of an approved request, exempt that user. After a
+ * failure, the other documents continue. Give a changed function a new name, so that it starts with all documents.
+ *
  * @param <T> the data types in its documents
  */
 public final class Migration<T> {

@@ -36,6 +36,12 @@ import org.jspecify.annotations.Nullable;
  * <p>If the active process is killed, another one continues after about six seconds. If both may have handled a
  * document, the active one handles it once more.
  *
+ * <p>Backups and copies of the storage lack the progress, so a projection starts with all documents after a restore. If
+ * you change a projection so that it selects further documents, rename it.
+ *
+ * <p>Each projection has metrics. One that makes no progress also appears in Spring's health and in
+ * {@code EmbeddedService.warnings()}.
+ *
  * @param <T> the data types in its documents
  */
 public final class Projection<T> {

@@ -313,6 +313,9 @@ public final class ThalwegClient implements AutoCloseable {
      * Makes a service document read-only for everybody, also for this client, until it is unlocked. Clients keep their
      * pending edits, and send them then. This needs the scope {@code doc:manage}.
      *
+     * <p>A lock survives restarts, and is part of backups and exports. A copy of a version is not locked. Uploads to a
+     * locked document fail with the code 403, unless {@link #lockExcept(String, List)} has left parts open.
+     *
      * @param id of the document, or its URL
      * @return the sequence number after which the document has no edits, when the lock is stored; fails with a
      *         {@link ServiceException}. After a retryable one the document may be locked, so call this again

@@ -152,6 +152,12 @@ public final class ThalwegTenants {
      *
      * <p>The backlog is the sum of all tenants. If the database has documents of a tenant that the application has not
      * created, they count in the backlog, but are not handled.
+     *
+     * <p>Start one projection for all tenants, and not one on the client of each. Idle tenants then add no queries and
+     * no platform threads.
+     *
+     * <p>Deleting a tenant calls the handler with a deleted state for each of the tenant's documents. Do not look the
+     * tenant up in that call, because it may be gone. Wait until the backlog is gone before you reuse the id.
      */
     public RunningProjection project(Projection<?> projection) {
         return ofAll.project(projection);
