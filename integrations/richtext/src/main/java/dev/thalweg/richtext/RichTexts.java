@@ -31,6 +31,9 @@ import java.util.stream.Collectors;
  * such as one with a {@code cid:} URL, or words that it shows, such as a margin comment. They log a warning if they leave
  * out anything else. {@link RichTextFormat} accepts all of that and returns it, reads and writes ProseMirror's JSON, and can
  * allow further URL schemes.
+ *
+ * <p>Setting a text compares blocks, then words. Unchanged words stay in place with their cursors, even if their block
+ * is split, joined, indented or given another type.
  */
 public final class RichTexts {
     private RichTexts() {}
