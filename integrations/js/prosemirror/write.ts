@@ -11,6 +11,7 @@ import { combined, storedChanges, storedLike, TEXT_STYLE } from "../internal/par
 import { existenceTags, formatTags } from "../suggestions/inherited.js";
 import type { Attributes, Edit, JsonValue } from "../thalweg-local.js";
 import { containersOfLines, inheritedEntries, keptRows, mergedCells, storedEntries, withUnknown } from "./containers.js";
+import { linkModels, withLinkAt } from "./links.js";
 import { markerLength, type Mirror, type Region, type Revision } from "./mirror.js";
 import { dropChanceMatches, movedUnits, taggedUnits, type Paste } from "./moves.js";
 import { readInline } from "./read.js";
@@ -38,7 +39,8 @@ export function writeSimple(mirror: Mirror, step: Step, doc: Node): Edit[] | und
     }
     const inserted: Span[] = [];
     forEachInline(mirror.vocabulary, content, (text, attributes) => {
-        const stored = storedLike(withCellKey(attributes, leaf.block!.containers), spanAt(leaf.block!.content, index - 1)?.attributes);
+        const linked = withLinkAt(mirror.vocabulary, attributes, leaf.block!.content, to > from ? [index, index - 1, index + to - from] : [index - 1, index]);
+        const stored = storedLike(withCellKey(linked, leaf.block!.containers), spanAt(leaf.block!.content, index - 1)?.attributes);
         inserted.push(stored === NO_ATTRIBUTES ? { insert: cleanText(text) } : { insert: cleanText(text), attributes: stored });
     });
     if (inserted.some(({ insert }) => insert === "") || !readInline(mirror.vocabulary, leaf.type!, inserted).nodes.eq(content)) {
@@ -168,6 +170,7 @@ class Comparison {
     readonly displaced: readonly Line[];
     /* The stored attributes of the old units with tags, and the same for the new units that were these before a move. */
     readonly #tagged: Map<Unit, Attributes>;
+    readonly #linkModels: ReadonlyMap<Unit, Unit>;
     /** Whether content has been moved. */
     readonly moves: boolean;
 
@@ -191,6 +194,7 @@ class Comparison {
         this.moves = moved.size > 0;
         this.#before = before.units;
         this.#after = after.units;
+        this.#linkModels = linkModels(before.units, after.units);
         const entries = inheritedEntries(after.lines, randomId, randomId, keptRows(before.lines, after.lines, steps));
         this.#containers = new Map([...containersOfLines(before.lines, storedEntries(before.lines)), ...containersOfLines(after.lines, entries)]);
         this.#merged = mergedCells(before.units, after.lines, entries);
@@ -214,7 +218,8 @@ class Comparison {
         };
         const insert = (unit: Unit, like: Line | undefined, old?: Unit) => {
             begun = hasMarker(unit) ? unit.line : begun;
-            const attributes = unit.kind === "inline" && unit.line !== begun ? withCellKey(unit.attributes, this.#containers.get(unit.line)!) : unit.attributes;
+            const linked = this.#withStoredLink(unit, unit.attributes);
+            const attributes = unit.kind === "inline" && unit.line !== begun ? withCellKey(linked, this.#containers.get(unit.line)!) : linked;
             edits.insertUnit({ ...unit, attributes }, hasMarker(unit) ? this.#marker(unit.line, like, old !== undefined) : undefined, this.#tagged.get(old ?? unit));
         };
         const deleteUntil = (match: Unit | undefined) => {
@@ -312,8 +317,7 @@ class Comparison {
             return undefined;
         }
         const changed = difference(old.attributes, unit.attributes);
-        const { leaf, offset } = old.line.stored!;
-        const raw = spanAt(leaf.block!.content, storedRange(old)[0] - offset - markerLength(leaf))?.attributes ?? NO_ATTRIBUTES;
+        const raw = storedAttributes(old);
         const stored = combined(raw);
         for (const name of Object.keys(changed).filter((key) => !key.startsWith("$") && key in old.attributes)) {
             changed[name] = withHidden(name, changed[name]!, membersOf(old.attributes[name]), membersOf(stored[name]));
@@ -325,8 +329,19 @@ class Comparison {
                 changed[name] = null;
             }
         }
-        return storedChanges(raw, changed);
+        return storedChanges(raw, this.#withStoredLink(unit, changed));
     }
+
+    #withStoredLink(unit: Unit, attributes: Attributes): Attributes {
+        const model = attributes.link && this.#linkModels.get(unit);
+        const link = model && combined(storedAttributes(model)).link;
+        return link ? { ...attributes, link } : attributes;
+    }
+}
+
+function storedAttributes(old: Unit): Attributes {
+    const { leaf, offset } = old.line.stored!;
+    return spanAt(leaf.block?.content ?? [], storedRange(old)[0] - offset - markerLength(leaf))?.attributes ?? NO_ATTRIBUTES;
 }
 
 /** Returns a changed mark with the stored attributes that the editor has not shown. Only styles outlive their mark. */

@@ -46,7 +46,7 @@ class ProseMirrorIT {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "scenarios", "merging", "reading", "prosemirror", "cursors", "errors", "table-keys", "table-faults"
+        "scenarios", "merging", "reading", "prosemirror", "cursors", "errors", "table-keys", "table-faults", "links"
     })
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Keeps a link whole when Tiptap types into it. Editors do not store attributes that have their default value, so new
- * characters lack the {@code target} and the {@code rel} that the rest of an imported link has.
+ * Keeps a link whole into which Tiptap has typed with release 0.1.0. Those characters lack the {@code target} and the
+ * {@code rel} that the rest of an imported link has, if these are Tiptap's defaults.
  */
 final class LinkDefaults {
     private static final String LINK = "link";
