@@ -6,6 +6,7 @@ import type { EditorMessages } from "../elements/messages/editor.js";
 import { withoutMetadata } from "../images/cleaning.js";
 import { MAX_BYTES, NO_BYTES, typeOf } from "../images/files.js";
 import { attachedImages, type ImageOptions } from "../images/prosemirror.js";
+import { DamagedImage } from "../images/stripping.js";
 import { Policy } from "../internal/safe.js";
 import { uploaders } from "../internal/uploads.js";
 import { rememberFile } from "../stores/files.js";
@@ -19,8 +20,8 @@ type Limits = Extract<EditorProperties["attachments"], object>;
 /** The function of the application, the address in the attribute, or the limits of attachments. */
 export type Destination = NonNullable<EditorProperties["upload"]> | string | Limits;
 
-/* A file's type comes from its name, so it counts only for formats that imageType does not know, such as SVG. */
-const OTHER_FORMAT = /^image\/(?!(?:png|jpeg|gif|webp|avif)$)/;
+/* The types of pictures that a browser may be unable to read. A file's type comes from its name, so it decides only on the message. */
+const OTHER_FORMAT = /^image\/(?!(?:png|jpeg|gif|webp)$)/;
 
 /* A picture in pasted HTML has neither a name nor a type. */
 async function asFile(picture: Blob): Promise<File> {
@@ -68,15 +69,17 @@ async function store(upload: NonNullable<EditorProperties["upload"]> | string, f
 
 export function pictures(container: Container, destination: () => Destination | undefined, texts: () => EditorMessages,
     report: (message: string) => void): Extension {
-    async function upload(picture: Blob): Promise<string> {
-        const file = await asFile(picture);
+    function required(): Destination {
         const target = destination();
         if (!target) {
             throw new Refusal(texts().editorNoPictures);
         }
-        if (!OTHER_FORMAT.test(file.type) && !await typeOf(file)) {
-            throw new Refusal(`${file.name}: ${texts().editorPictureFailed}`);
-        }
+        return target;
+    }
+
+    async function upload(picture: Blob): Promise<string> {
+        const file = await asFile(picture);
+        const target = required();
         try {
             const url = await (typeof target === "object" ? attach(container, file, target, texts()) : store(target, file, texts()));
             if (!new Policy({}).acceptsUrl("image", "src", url, "image")) {
@@ -91,13 +94,24 @@ export function pictures(container: Container, destination: () => Destination | 
         }
     }
 
+    async function prepare(file: Blob): Promise<Blob> {
+        const target = required();
+        try {
+            return await withoutMetadata(file, typeof target === "object" ? target : {});
+        } catch (error) {
+            if (!(error instanceof TypeError)) {
+                throw error;
+            }
+            const { name } = await asFile(file);
+            const reason = error instanceof DamagedImage ? texts().editorDamaged : OTHER_FORMAT.test(file.type) && texts().editorWrongFormat;
+            throw new Refusal(reason ? texts().editorUploadFailed(name, reason) : `${name}: ${texts().editorPictureFailed}`);
+        }
+    }
+
     const options: ImageOptions = {
         container,
         maxBytes: Infinity,
-        prepare(file) {
-            const target = destination();
-            return withoutMetadata(file, typeof target === "object" ? target : {});
-        },
+        prepare,
         onError({ cause }) {
             const { message, code } = cause as Error & { code?: unknown };
             if (code === "argument") {

@@ -64,7 +64,7 @@ export interface EditorProperties {
      * user sees the message of an error. Without this function or `attachments`, users cannot add picture files. Pictures that pasted HTML names by such
      * a URL keep it.
      *
-     * A JPEG, PNG, WebP or AVIF file comes without its metadata, such as the place of a photo, as from `cleanImage`. Other formats are
+     * A raster image comes as JPEG, PNG, WebP or GIF, without its metadata, such as the place of a photo: see `cleanImage`. SVG is
      * passed on unchanged.
      *
      * Instead of the function, the attribute `upload` can have a URL of the page's origin, or of that of `setBackend`. The element posts each

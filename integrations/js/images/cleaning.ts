@@ -1,87 +1,62 @@
 // Removes the metadata of images, and shrinks them.
 
 import { typeOf, UNKNOWN_FORMAT } from "./files.js";
+import { canStrip, mayMove, stripped } from "./stripping.js";
 
 export interface CleanOptions {
-    /** The largest width and height in pixels. A larger image is scaled down. By default, it keeps its size. */
+    /** The largest width and height in pixels. A larger image is scaled down, unless it is a GIF or an animation. By default, it keeps its size. */
     readonly maxSide?: number | undefined;
 }
 
 /* Of JPEG and WebP, from 0 to 1. */
 const QUALITY = 0.9;
-/* The chunks of a PNG file that describe only its pixels and colours. */
-const PLAIN_CHUNK = /^(IHDR|PLTE|IDAT|IEND|tRNS|cHRM|gAMA|iCCP|sBIT|sRGB|cICP|bKGD|pHYs)$/;
+/* The first bytes of HEIC, TIFF with most raw formats, JPEG XL and JPEG 2000. */
+const PHOTOS = ["....ftyp(hei|hev|mif|msf)", "II[*]\0", "MM\0[*]", "\xff\n", "....JXL ", "....jP  "];
+/* Those of BMP, and of icons and cursors. */
+const DRAWINGS = ["BM", "\0\0[\x01\x02]\0"];
+/* Those of XML in UTF-8 or UTF-16, and of gzip. */
+const MARKUP = ["(\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\0\\s]*(<|$)", "\x1f\x8b"];
 
-type Content = "plain" | "metadata" | "animation";
-
-const textAt = (bytes: Uint8Array, at: number, length: number) => String.fromCharCode(...bytes.subarray(at, at + length));
-const numberAt = (bytes: Uint8Array, at: number, length: number) => bytes.subarray(at, at + length).reduce((sum, byte) => sum * 256 + byte, 0);
-
-function ofJpeg(bytes: Uint8Array): Content {
-    for (let at = 2; bytes[at] === 0xff; at += 2 + numberAt(bytes, at + 2, 2)) {
-        const marker = bytes[at + 1] ?? 0xff;
-        if (marker === 0xda) {
-            // The scan begins. Phones append videos and further pictures to the end of the image.
-            const end = bytes.findIndex((byte, i) => i > at && byte === 0xff && (bytes[i + 1] === 0xd9 || bytes[i + 1]! >= 0xe0));
-            return end === bytes.length - 2 ? "plain" : "metadata";
-        }
-        if (marker >= 0xe0 && !/^(JFIF\0|ICC_P|Adobe)/.test(textAt(bytes, at + 4, 5))) {
-            break;
-        }
-    }
-    return "metadata";
-}
-
-function ofPng(bytes: Uint8Array): Content {
-    const chunks: string[] = [];
-    for (let at = 8; at < bytes.length; at += 12 + numberAt(bytes, at, 4)) {
-        chunks.push(textAt(bytes, at + 4, 4));
-    }
-    return chunks.includes("acTL") ? "animation" : chunks.every((name) => PLAIN_CHUNK.test(name)) ? "plain" : "metadata";
-}
-
-function ofWebp(bytes: Uint8Array): Content {
-    // The flags of the extended format: 2 for an animation, 4 for XMP, and 8 for EXIF.
-    const flags = textAt(bytes, 12, 4) === "VP8X" ? bytes[20] ?? 0 : 0;
-    return flags & 2 ? "animation" : flags & 12 ? "metadata" : "plain";
-}
-
-function contentOf(type: string, bytes: Uint8Array): Content {
-    return type === "image/jpeg" ? ofJpeg(bytes) : type === "image/png" ? ofPng(bytes) : type === "image/webp" ? ofWebp(bytes)
-        : type === "image/gif" || textAt(bytes, 8, 4) === "avis" ? "animation" : "metadata";
+async function begins(file: Blob, patterns: readonly string[]): Promise<boolean> {
+    return new RegExp(`^(${patterns.join("|")})`, "s").test(String.fromCharCode(...new Uint8Array(await file.slice(0, 256).arrayBuffer())));
 }
 
 /**
- * Returns an image without its metadata, such as the place and time of a photo. It is drawn again, upright, unless it has no
- * metadata and is small enough. AVIF then becomes WebP. GIF files and animations are returned unchanged.
+ * Returns an image without its metadata, such as the place and time of a photo. The format is that of the bytes, whatever the name says.
  *
- * @throws TypeError if the file is no PNG, JPEG, GIF, WebP or AVIF image that the browser can read
+ * - A JPEG, PNG, WebP or GIF file keeps only its pixels, animation, colour profile and orientation, all without loss. It is drawn again
+ *   only for `maxSide`. The result is the same `Blob` if it has nothing else.
+ * - Other raster formats are drawn again, upright and without animation. AVIF becomes WebP, and BMP becomes PNG. Photos in formats
+ *   such as HEIC and TIFF, which few browsers can read, become JPEG, or PNG if they are transparent.
+ *
+ * @throws TypeError if the file is damaged, is no raster image, or must be drawn and this browser cannot read it
  */
 export async function cleanImage(file: Blob, { maxSide = Infinity }: CleanOptions = {}): Promise<Blob> {
     if (!(maxSide >= 1)) {
         throw Object.assign(new RangeError(`maxSide must be at least 1, was ${maxSide}`), { code: "argument" });
     }
     const type = await typeOf(file);
-    if (!type) {
-        throw new TypeError(UNKNOWN_FORMAT);
+    if (!canStrip(type)) {
+        const target = type ? "image/webp" : await begins(file, DRAWINGS) ? "image/png" : undefined;
+        if (!target && !await begins(file, PHOTOS)) {
+            throw new TypeError(UNKNOWN_FORMAT);
+        }
+        return drawn(await decoded(file), maxSide, target);
     }
-    const content = contentOf(type, new Uint8Array(await file.arrayBuffer()));
-    if (content === "animation" || content === "plain" && maxSide === Infinity) {
-        return file;
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    const kept = stripped(bytes, type);
+    const clean = kept === bytes ? file : new Blob([kept], { type });
+    const bitmap = maxSide === Infinity || mayMove(kept, type) ? undefined : await decoded(clean);
+    if (bitmap && Math.max(bitmap.width, bitmap.height) > maxSide) {
+        return drawn(bitmap, maxSide, type);
     }
-    // Decoding applies the orientation in the metadata.
-    const bitmap = await createImageBitmap(file).catch((cause: unknown) => Promise.reject(new TypeError("this browser cannot read it", { cause })));
-    try {
-        const scale = Math.min(1, Math.floor(maxSide) / Math.max(bitmap.width, bitmap.height));
-        return content === "plain" && scale === 1 ? file : await drawn(bitmap, scale, type === "image/avif" ? "image/webp" : type);
-    } finally {
-        bitmap.close();
-    }
+    bitmap?.close();
+    return clean;
 }
 
-/** Returns a picture as {@link cleanImage} does, with the name that it has. Other formats, such as SVG, are returned unchanged. */
+/** Returns a picture as {@link cleanImage} does, with the name that it has. SVG is returned unchanged. */
 export async function withoutMetadata(file: Blob, options?: CleanOptions): Promise<Blob> {
-    const clean = await typeOf(file) ? await cleanImage(file, options) : file;
+    const clean = file.type === "image/svg+xml" && await begins(file, MARKUP) ? file : await cleanImage(file, options);
     if (clean === file || !(file instanceof File)) {
         return clean;
     }
@@ -90,14 +65,32 @@ export async function withoutMetadata(file: Blob, options?: CleanOptions): Promi
     return new File([clean], name, { type: clean.type });
 }
 
-function drawn(bitmap: ImageBitmap, scale: number, type: string): Promise<Blob> {
-    const scaled = (pixels: number) => Math.max(1, Math.round(pixels * scale));
-    const canvas = new OffscreenCanvas(scaled(bitmap.width), scaled(bitmap.height));
-    const context = canvas.getContext("2d");
-    if (!context) {
-        throw new RangeError(`this browser cannot draw ${canvas.width} × ${canvas.height} pixels`);
+/* Decoding applies the orientation. */
+const decoded = (file: Blob) => createImageBitmap(file).catch((cause: unknown) => Promise.reject(new TypeError("this browser cannot read it", { cause })));
+
+function isOpaque({ data }: ImageData): boolean {
+    let alpha = 3;
+    while (data[alpha] === 255) {
+        alpha += 4;
     }
-    context.imageSmoothingQuality = "high";
-    context.drawImage(bitmap, 0, 0, canvas.width, canvas.height);
-    return canvas.convertToBlob({ type, quality: QUALITY });
+    return alpha > data.length;
+}
+
+/** @param type by default JPEG, or PNG for a transparent image */
+function drawn(bitmap: ImageBitmap, maxSide: number, type: string | undefined): Promise<Blob> {
+    try {
+        const scale = Math.min(1, Math.floor(maxSide) / Math.max(bitmap.width, bitmap.height));
+        const [width, height] = [bitmap.width, bitmap.height].map((pixels) => Math.max(1, Math.round(pixels * scale))) as [number, number];
+        const canvas = new OffscreenCanvas(width, height);
+        const context = canvas.getContext("2d");
+        // Against fingerprinting, some browsers slightly change what is read from a canvas, and others replace it by stripes.
+        if (!context || context.getImageData(0, 0, 8, 1).data.some((value) => value > 8)) {
+            throw new RangeError(`this browser does not let the page draw ${width} × ${height} pixels`);
+        }
+        context.imageSmoothingQuality = "high";
+        context.drawImage(bitmap, 0, 0, width, height);
+        return canvas.convertToBlob({ type: type ?? (isOpaque(context.getImageData(0, 0, width, height)) ? "image/jpeg" : "image/png"), quality: QUALITY });
+    } finally {
+        bitmap.close();
+    }
 }

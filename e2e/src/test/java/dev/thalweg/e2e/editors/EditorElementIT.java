@@ -22,7 +22,10 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -46,7 +49,6 @@ class EditorElementIT {
             <pre><code>PUMP-4</code></pre><hr><p>Last words</p>""";
     private static final String PICTURE = "<svg xmlns='http://www.w3.org/2000/svg' width='240' height='80'>"
             + "<rect width='240' height='80' fill='steelblue'/></svg>";
-    private static final byte[] PNG_SIGNATURE = {(byte) 0x89, 'P', 'N', 'G'};
 
     private static EditorBackend backend;
 
@@ -219,7 +221,7 @@ class EditorElementIT {
     void picturesGoToTheApplicationAndAFailureLosesNoTyping() throws IOException {
         open(SHORT);
         caretBehind("motor");
-        chooseFile("pump.png", "image/png", PNG_SIGNATURE);
+        chooseFile("pump.png", "image/png", photo("still.png"));
         assertThat(page.getByLabel("Uploading a picture")).isVisible();
         assertThat(page.locator("thalweg-status")).not().hasText("Saved");
         caretBehind("Quiet");
@@ -370,12 +372,19 @@ class EditorElementIT {
     }
 
     @Test
-    void aFileThatIsNoPictureIsNotUploaded() {
+    void aFileThatIsNoPictureIsNotUploaded() throws IOException {
         open(SHORT);
         select("motor");
+        byte[] heic = photo("phone.heic");
         Map.of("manual.pdf", "application/pdf", "renamed.png", "image/png").forEach((name, type) -> {
             chooseFile(name, type, "%PDF-1.7".getBytes(StandardCharsets.UTF_8));
             assertThat(alert()).hasText(name + ": A picture could not be added.");
+        });
+        chooseFile("cut.jpg", "image/jpeg", Arrays.copyOf(photo("baseline.jpg"), 4000));
+        assertThat(alert()).hasText("cut.jpg could not be uploaded: The file is damaged.");
+        Map.of("phone.heic", "image/heic", "phone.svg", "image/svg+xml").forEach((name, type) -> {
+            chooseFile(name, type, heic);
+            assertThat(alert()).hasText(name + " could not be uploaded: Its format is not accepted.");
         });
         chooseFile("pump.svg", "image/svg+xml", PICTURE.getBytes(StandardCharsets.UTF_8));
         answer(0, "resolve('/pictures/' + uploads[0].file.name)");
@@ -536,6 +545,10 @@ class EditorElementIT {
     private void choose(String menu, String item) {
         tool(menu).click();
         page.getByRole(AriaRole.MENU).getByText(item).click();
+    }
+
+    private static byte[] photo(String name) throws IOException {
+        return Files.readAllBytes(Path.of(System.getProperty("thalweg.root"), "e2e/editors/photos", name));
     }
 
     private void chooseFile(String name, String type, byte[] content) {

@@ -101,7 +101,7 @@ class ImagesIT {
         await("Before|[31]|Aft", ada, bob);
         ada.keyboard().type("er");
         choose(ada, png(32), new FilePayload("notes.png", "image/png", "no image".getBytes(UTF_8)),
-                new FilePayload("large.png", "image/png", new byte[100_001]), png(33));
+                new FilePayload("large.png", "image/png", largePng(100_001)), png(33));
         await("Before|[31]|After|[32]|[33]", ada, bob);
         ada.keyboard().type("End");
         assertThat(errors(ada)).containsExactly(
@@ -463,7 +463,9 @@ class ImagesIT {
         await("[200]", ada);
         try (SharedDocument<SharedString> field = backend.openExisting("field", TYPE).join()) {
             byte[] stored = field.readBlob(new Handle(attachments(ada, "field").getFirst())).join();
-            assertThat(new String(stored, ISO_8859_1)).doesNotContain("Exif", PLACE);
+            assertThat(new String(stored, ISO_8859_1)).doesNotContain(PLACE);
+            assertThat(stored).as("only the bytes of the place are gone")
+                    .hasSize(photo(400, 200, new byte[0]).length - PLACE.length());
         }
     }
 
@@ -583,6 +585,14 @@ class ImagesIT {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ImageIO.write(new BufferedImage(width, 20, BufferedImage.TYPE_INT_RGB), "png", bytes);
         return new FilePayload(width + ".png", "image/png", bytes.toByteArray());
+    }
+
+    /** Returns a PNG file of some size, whose last chunk of pixels is filled up with zeros. */
+    private static byte[] largePng(int size) throws IOException {
+        byte[] small = png(1).buffer;
+        int end = small.length - 12;
+        return ByteBuffer.allocate(size).put(small, 0, end).putInt(size - small.length - 12).put("IDAT".getBytes(UTF_8))
+                .put(size - 12, small, end, 12).array();
     }
 
     private static void choose(Page page, FilePayload... files) {
