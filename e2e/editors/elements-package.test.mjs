@@ -32,8 +32,9 @@ test("the sizes stay within their limits", (t) => {
     }
 });
 
-test("no selector is about the siblings of any element, which would make Enter restyle all blocks of an editor", () => {
-    assert.deepEqual(bundle('@import "thalweg/elements.css";', "css").outputFiles[0].text.match(/[^{};]*\*[+~][^{]*/g), null);
+test("no selector is about the siblings of any element or of a block, which would make Enter restyle all blocks of an editor", () => {
+    const siblings = /[^{};]*(\*|(?<![\w.-])(p|h\d|ul|ol|li|blockquote|pre|table|tr|hr|div))[+~][^{]*/g;
+    assert.deepEqual(bundle('@import "thalweg/elements.css";', "css").outputFiles[0].text.match(siblings), null);
 });
 
 test("a page with only a form loads no editor, no library and no further client", () => {

@@ -169,6 +169,8 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
                     stops.push(anchorsOf.get(source)!.container.on("closed", redraw));
                 }
             };
+            // Threads may have been deleted while the editor had no view.
+            shownIn(view).find().forEach((each) => suspect.add(threadOf(each)));
             show(comments, () => threadsAt(view.state));
             // The code that has made the promise reports its failure.
             Promise.resolve(internal).then((arrived) => open && arrived && show(sources[1] = arrived, () => []), () => {});

@@ -1,6 +1,7 @@
 // Shows the threads of a text in Tiptap, and adds one to the selection.
 
 import { Extension } from "@tiptap/core";
+import { pluginsOnce } from "../tiptap/mounts.js";
 import { addComment, commentHighlights, selectThread, type AddOptions, type HighlightOptions } from "./prosemirror.js";
 
 export { threadsAt, type AddOptions, type HighlightOptions } from "./prosemirror.js";
@@ -28,7 +29,7 @@ export const CommentHighlights = Extension.create<HighlightOptions>({
     name: "thalwegComments",
 
     addProseMirrorPlugins() {
-        return [commentHighlights(this.options)];
+        return pluginsOnce(this, () => [commentHighlights(this.options)]);
     },
 
     addCommands: () => ({

@@ -71,7 +71,7 @@ interface Change {
 
 const key = new PluginKey<readonly Waiting[]>("thalwegImages");
 /* A file without a type may be an image, too. */
-const IMAGE_TYPE = /^(image\/(png|jpeg|gif|webp|avif))?$/;
+const IMAGE_TYPE = /^(image\/(png|jpeg|gif|webp|avif|bmp))?$/;
 /* Addresses that mean something only on the author's device, or inside the program that has copied them. */
 const LOCAL = /^\s*($|(file|blob|cid|webkit-fake-url|ms-clipboard-file|x-apple-[\w-]+|content|imap|mailbox):|[a-z]:[\\/]|\\\\)/i;
 /* The attachments that each document is known to name, although their bytes may not have arrived. */
@@ -408,21 +408,24 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
             const work = workOf(container);
             const hide = seen ? work.show() : undefined;
             let last = view.state;
-            return {
-                update() {
-                    last = view.state;
-                    work.set(own.display, key.getState(last)?.length ? { kind: "images" } : undefined);
-                    own.display.update();
-                    for (const each of key.getState(view.state) ?? []) {
-                        if (each.upload.handler !== handler && (seen || !started.has(each.upload))) {
-                            each.upload.handler = handler;
-                            started.add(each.upload);
-                            // The binding may write the action's edit after this update.
-                            queueMicrotask(() => endUndoStep(view.state));
-                            queue = queue.then(() => complete(each.upload));
-                        }
+            const update = () => {
+                last = view.state;
+                work.set(own.display, key.getState(last)?.length ? { kind: "images" } : undefined);
+                own.display.update();
+                for (const each of key.getState(view.state) ?? []) {
+                    if (each.upload.handler !== handler && (seen || !started.has(each.upload))) {
+                        each.upload.handler = handler;
+                        started.add(each.upload);
+                        // The binding may write the action's edit after this update.
+                        queueMicrotask(() => endUndoStep(view.state));
+                        queue = queue.then(() => complete(each.upload));
                     }
-                },
+                }
+            };
+            // The state can have images from an earlier view.
+            update();
+            return {
+                update,
                 // If only the list of plugins changes, a new plugin view takes over at once.
                 destroy: () => queueMicrotask(() => {
                     hide?.();

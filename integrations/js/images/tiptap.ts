@@ -1,6 +1,7 @@
 // Uploads the images that a user pastes, drops or chooses in Tiptap, and shows them.
 
 import { Extension } from "@tiptap/core";
+import { pluginsOnce } from "../tiptap/mounts.js";
 import { attachedImages, insertImages, type ImageOptions } from "./prosemirror.js";
 
 export type { ImageOptions } from "./prosemirror.js";
@@ -25,7 +26,7 @@ export const AttachedImages = Extension.create<ImageOptions>({
     name: "thalwegImages",
 
     addProseMirrorPlugins() {
-        return [attachedImages(this.options)];
+        return pluginsOnce(this, () => [attachedImages(this.options)]);
     },
 
     addCommands: () => ({

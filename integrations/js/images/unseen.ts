@@ -27,6 +27,4 @@ export function continueUnseen(last: EditorState, plugin: Plugin, seed: (tr: Tra
             queueMicrotask(() => view.destroy());
         }
     } });
-    // The plugin starts its uploads with an update.
-    view.dispatch(view.state.tr);
 }

@@ -110,6 +110,8 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
 /** Connects an editor to a text. Beyond a {@link TextBinding}, it has cursors, suggestions and the user's rights. */
 export class Binding extends TextBinding<EditorSteps> {
     declare protected readonly editor: BoundEditor;
+    /* Those of the editor's element. The constructor of the superclass adds some, before private fields exist. */
+    declare private listeners: [string, (event: Event) => void][] | undefined;
     readonly #container: EditedContainer | undefined;
     readonly #isReadOnly: () => boolean;
     readonly #cursors: Cursors | undefined;
@@ -178,6 +180,28 @@ export class Binding extends TextBinding<EditorSteps> {
             this.#withdrawn = false;
             this.selectionChanged();
         });
+    }
+
+    protected override listen(event: string, listener: (event: Event) => void, target?: EventTarget): void {
+        if (target) {
+            return super.listen(event, listener, target);
+        }
+        (this.listeners ??= []).push([event, listener]);
+        this.editor.dom.addEventListener(event, listener, true);
+        this.ends.push(() => this.editor.dom.removeEventListener(event, listener, true));
+    }
+
+    /** Continues with the editor's new element, which does not have the focus. */
+    movedFrom(old: EventTarget): void {
+        for (const [event, listener] of this.listeners ?? []) {
+            // Browsers do not agree on whether a removed element gets this event.
+            if (event === "focusout") {
+                listener(new Event(event));
+            }
+            old.removeEventListener(event, listener, true);
+            this.editor.dom.addEventListener(event, listener, true);
+        }
+        this.withdraw();
     }
 
     protected override follow(change: TextChange): void {

@@ -54,6 +54,8 @@ export class Connection {
     dispatching = false;
     /** False from the end of a plugin view to the start of the next. ProseMirror replaces them when its plugins change. */
     attached = false;
+    /** Whether the editor has no view at present, so that `view` only stands in for one. */
+    unmounted = false;
     /** Whether an error has left the mirror or the editor behind the text. Edits are refused until that has been read again. */
     outdated = false;
     /* Whether the caret goes behind text that comes back at it. Otherwise the Delete key would strike one character for ever. */
@@ -64,28 +66,31 @@ export class Connection {
     /* The ids of the cursors that are in the way of an input method. */
     readonly #hidden = new Set<string>();
 
-    constructor(readonly view: EditorView, options: BindingOptions, private readonly policy: Policy, private readonly suggester: Suggester | undefined) {
+    constructor(public view: EditorView, options: BindingOptions, private readonly policy: Policy, private readonly suggester: Suggester | undefined) {
         const whileAttached = <Arguments extends unknown[]>(action: (...args: Arguments) => void) => (...args: Arguments) => {
             if (this.attached) {
                 action(...args);
             }
         };
+        const dom = () => this.view.dom;
         this.binding = new Binding(options, {
-            dom: view.dom,
+            get dom() {
+                return dom();
+            },
             followsDrags: true,
             policy: suggester ? undefined : policy,
             changed: (changes) => this.#receive(changes),
             follow: (edits) => this.#cells.follow(edits),
             selection: () => {
-                const { anchor, head } = view.state.selection;
+                const { anchor, head } = this.view.state.selection;
                 return this.#isCurrent() ? { anchor: this.mirror.toText(anchor), head: this.mirror.toText(head) } : undefined;
             },
-            draftRange: () => this.mirror.childAt(view.state.selection.head),
+            draftRange: () => this.mirror.childAt(this.view.state.selection.head),
             select: whileAttached((offset) => this.#select(offset)),
             cursorsChanged: whileAttached(() => this.#showCursors()),
             // Updating the view evaluates the property "editable".
-            readOnlyChanged: whileAttached(() => this.#dispatch(view.state.tr)),
-            focus: whileAttached(() => view.focus()),
+            readOnlyChanged: whileAttached(() => this.#dispatch(this.view.state.tr)),
+            focus: whileAttached(() => this.view.focus()),
         }, suggester);
         this.#cells = new KeptCells(this.binding, () => this.mirror);
         try {
@@ -195,6 +200,14 @@ export class Connection {
         } finally {
             this.binding.paused = false;
         }
+    }
+
+    /** Continues in another view of the same editor, with the undo steps. */
+    moveTo(view: EditorView, unmounted: boolean): void {
+        const { dom } = this.view;
+        this.view = view;
+        this.unmounted = unmounted;
+        this.binding.movedFrom(dom);
     }
 
     /** Shows the text in a new plugin view. The application cannot dispatch yet if that is part of a new editor view. */

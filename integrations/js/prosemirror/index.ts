@@ -140,6 +140,9 @@ export function collaboration(options: CollaborationOptions): Plugin {
             },
         },
         view(view) {
+            if (connection?.unmounted) {
+                connection.moveTo(view, false);
+            }
             if (connection?.attached && connection.view !== view) {
                 throw Object.assign(new Error("another editor uses this plugin: call collaboration() for each editor"), { code: "state" });
             }

@@ -1,6 +1,7 @@
 // Shows the suggestions of a text in Tiptap, and decides on those at the selection.
 
 import { Extension, type CommandProps } from "@tiptap/core";
+import { pluginsOnce } from "../tiptap/mounts.js";
 import type { DecisionOptions } from "./index.js";
 import { acceptSuggestion, declineSuggestion, selectSuggestion, suggestionHighlights, type HighlightOptions } from "./prosemirror.js";
 
@@ -44,7 +45,7 @@ export const SuggestionHighlights = Extension.create<HighlightOptions>({
     name: "thalwegSuggestions",
 
     addProseMirrorPlugins() {
-        return [suggestionHighlights(this.options)];
+        return pluginsOnce(this, () => [suggestionHighlights(this.options)]);
     },
 
     addCommands: () => ({

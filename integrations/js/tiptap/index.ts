@@ -1,11 +1,12 @@
 // The binding of Tiptap to a SharedString or a local-first text.
 
-import { createDocument, Extension, getSchema, type CommandProps, type Content, type Extensions } from "@tiptap/core";
-import type { Command } from "prosemirror-state";
+import { createDocument, Extension, getSchema, type CommandProps, type Content, type Editor, type Extensions } from "@tiptap/core";
+import type { Command, Plugin } from "prosemirror-state";
 import { isHarmlessScheme, type ContentOptions } from "../internal/safe.js";
 import { withoutSuggestedIds } from "../prosemirror/ids.js";
 import { collaboration, redo, setInitialContent as setInitialDocument, undo, type CollaborationOptions } from "../prosemirror/index.js";
 import type { CollaborativeText } from "../thalweg-local.js";
+import { outlastViews, pluginsOnce } from "./mounts.js";
 
 export { isRemote, toEditorPosition, toTextPosition, type CollaborationOptions, type ContentOptions, type Removal } from "../prosemirror/index.js";
 
@@ -29,6 +30,23 @@ const adapt = (command: Command) => () => ({ editor, tr, dispatch }: CommandProp
     return command(editor.state, editor.view.dispatch);
 };
 
+function pluginsOf(editor: Editor, options: CollaborationOptions): Plugin[] {
+    const { extensions } = editor.extensionManager;
+    if (extensions.some(({ name }) => name === "undoRedo")) {
+        console.warn("thalweg/tiptap has its own undo: use StarterKit.configure({ undoRedo: false })");
+    }
+    const { schemes, suggestions } = options;
+    const link = extensions.find(({ name }) => name === "link")?.options as { protocols?: (string | { scheme: string })[] } | undefined;
+    const protocols = (link?.protocols ?? []).map((each) => (typeof each === "string" ? each : each.scheme)).filter(isHarmlessScheme);
+    const ids = extensions.flatMap(({ name, options: own }) =>
+        (name === "uniqueID" ? [(own as { attributeName: string }).attributeName] : name === "tableOfContents" ? ["id", "data-toc-id"] : []));
+    outlastViews(editor);
+    return [
+        collaboration({ ...options, schemes: { ...schemes, link: protocols.concat(schemes?.link ?? []) } }),
+        ...(suggestions && ids.length > 0 ? [withoutSuggestedIds(ids, suggestions)] : []),
+    ];
+}
+
 /**
  * Makes an editor show and edit a text. It replaces the option `content`, and the extension `UndoRedo`.
  *
@@ -47,6 +65,9 @@ const adapt = (command: Command) => () => ({ editor, tr, dispatch }: CommandProp
  *   If lists or tables need ids too, that waits until suggested changes of their structure are decided. Until then, the entries in a
  *   reviewer's table of contents have `pos` and `dom`, but no `id`.
  *
+ * Between `unmount` and `mount`, the editor keeps its undo steps and follows the text, without events for the edits of others. Only
+ * `destroy` ends that.
+ *
  * See also `collaboration` and `undo` of `thalweg/prosemirror`, on which it is built.
  */
 export const Collaboration = Extension.create<CollaborationOptions>({
@@ -54,19 +75,7 @@ export const Collaboration = Extension.create<CollaborationOptions>({
     priority: 1000,
 
     addProseMirrorPlugins() {
-        const { extensions } = this.editor.extensionManager;
-        if (extensions.some(({ name }) => name === "undoRedo")) {
-            console.warn("thalweg/tiptap has its own undo: use StarterKit.configure({ undoRedo: false })");
-        }
-        const { schemes, suggestions } = this.options;
-        const link = extensions.find(({ name }) => name === "link")?.options as { protocols?: (string | { scheme: string })[] } | undefined;
-        const protocols = (link?.protocols ?? []).map((each) => (typeof each === "string" ? each : each.scheme)).filter(isHarmlessScheme);
-        const ids = extensions.flatMap(({ name, options }) =>
-            (name === "uniqueID" ? [(options as { attributeName: string }).attributeName] : name === "tableOfContents" ? ["id", "data-toc-id"] : []));
-        return [
-            collaboration({ ...this.options, schemes: { ...schemes, link: protocols.concat(schemes?.link ?? []) } }),
-            ...(suggestions && ids.length > 0 ? [withoutSuggestedIds(ids, suggestions)] : []),
-        ];
+        return pluginsOnce(this, () => pluginsOf(this.editor, this.options));
     },
 
     dispatchTransaction({ transaction, next }) {
