@@ -8,7 +8,7 @@ import type { FieldOptions } from "../forms/index.js";
 import { isTyping } from "../forms/model/values.js";
 import { invalidArgument } from "../internal/errors.js";
 import { same } from "../stores/store.js";
-import { injectStore } from "./store.js";
+import { injectOutside, injectStore } from "./store.js";
 
 /* Angular gives a text input its accessor only together with its own directives. */
 function accessorOf(element: HTMLInputElement | HTMLTextAreaElement): ControlValueAccessor {
@@ -47,10 +47,11 @@ export class ThalwegField extends NgControl implements OnInit {
 
     constructor() {
         super();
+        const outside = injectOutside();
         effect(() => {
             // The option `editable` may read signals.
             this.thalwegField();
-            this.#field()?.controlRef(this.#element);
+            outside(() => this.#field()?.controlRef(this.#element));
             this.#field()?.refresh();
         });
         effect(() => {

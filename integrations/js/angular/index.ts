@@ -18,7 +18,7 @@ import type { TextOptions } from "../thalweg-local.js";
 import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
 import type { Container, ContainerSchema, Handle, JsonValue, ReturnedWork, Structure, ThalwegClient } from "../thalweg.js";
 import { reportValues, warnOfControls } from "./reactive.js";
-import { injectStore, injectSubscription, toSignal, type MaybeSignal, type Missing } from "./store.js";
+import { injectOutside, injectStore, injectSubscription, toSignal, type MaybeSignal, type Missing } from "./store.js";
 
 export type { BlobUrl, DocumentOptions, MaybeSignal, OpenText, OtherValue, Status, ValueSource };
 
@@ -60,10 +60,10 @@ export interface OpeningSignals<T> extends DocumentSignals<T> {
 }
 
 function injectOpening<T>(id: MaybeSignal<string | undefined>, storeFor: (id: string) => OpeningStore<T>): OpeningSignals<T> {
-    const [opening, name] = [injectStore(id, storeFor), toSignal(id)];
+    const [opening, name, outside] = [injectStore(id, storeFor), toSignal(id), injectOutside()];
     const retry = () => {
         const present = name();
-        return present == null ? undefined : storeFor(present).retry();
+        return present == null ? undefined : outside(() => storeFor(present).retry());
     };
     return { document: computed(() => opening()?.document), error: computed(() => opening()?.error), retry };
 }

@@ -1,5 +1,6 @@
 // What all elements share: properties, subscriptions and the scheduling of updates.
 
+import { outsideZone } from "../internal/zones.js";
 import { same, type Unsubscribe } from "../stores/store.js";
 import { languageOf, messagesFor, type Messages } from "./messages/index.js";
 import { refreshTimes } from "./time.js";
@@ -42,9 +43,11 @@ export abstract class BaseElement extends Parent {
     constructor() {
         super();
         // A property that was set before the definition hides the accessor.
-        for (const name of ["avatarOf", ...new.target.properties].filter((each) => Object.hasOwn(this, each))) {
-            this.#values.set(name, Reflect.get(this, name) ?? undefined);
-            Reflect.deleteProperty(this, name);
+        for (const name of ["avatarOf", ...new.target.properties] as (keyof this & string)[]) {
+            if (Object.hasOwn(this, name)) {
+                this.#values.set(name, this[name] ?? undefined);
+                delete this[name];
+            }
         }
     }
 
@@ -70,7 +73,7 @@ export abstract class BaseElement extends Parent {
     readonly update = (): void => {
         if (!this.#scheduled) {
             this.#scheduled = true;
-            queueMicrotask(() => {
+            queueMicrotask(() => outsideZone(() => {
                 this.#scheduled = false;
                 if (this.isConnected) {
                     if (this.#stale) {
@@ -82,7 +85,7 @@ export abstract class BaseElement extends Parent {
                     this.prepare?.();
                     this.render();
                 }
-            });
+            }));
         }
     };
 

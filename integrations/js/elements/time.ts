@@ -6,13 +6,12 @@ const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-const createFormats = (language: string) => ({
+const formats: Record<string, { relative: Intl.RelativeTimeFormat; date: Intl.DateTimeFormat; exact: Intl.DateTimeFormat }> = {};
+const formatsOf = (language: string) => (formats[language] ??= {
     relative: new Intl.RelativeTimeFormat(language, { numeric: "auto", style: "short" }),
     date: new Intl.DateTimeFormat(language, { dateStyle: "medium" }),
     exact: new Intl.DateTimeFormat(language, { dateStyle: "long", timeStyle: "short" }),
 });
-const formats = new Map<string, ReturnType<typeof createFormats>>();
-const formatsOf = (language: string) => formats.get(language) ?? formats.set(language, createFormats(language)).get(language)!;
 const midnightBefore = (millis: number) => new Date(millis).setHours(0, 0, 0, 0);
 
 function inWords(millis: number, language: string): string {

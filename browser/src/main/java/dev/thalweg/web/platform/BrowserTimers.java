@@ -4,9 +4,9 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.platform.internal.WakeUps;
 import org.teavm.jso.JSBody;
+import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 import org.teavm.jso.browser.TimerHandler;
-import org.teavm.jso.browser.Window;
 
 /** The browser's clock and timers. */
 public final class BrowserTimers implements Timers, WakeUps {
@@ -37,9 +37,29 @@ public final class BrowserTimers implements Timers, WakeUps {
             part[0] = schedule(MAX_DELAY, () -> part[0] = schedule(delayMillis - MAX_DELAY, task));
             return () -> part[0].cancel();
         }
-        int timer = Window.setTimeout(task::run, delayMillis);
-        return () -> Window.clearTimeout(timer);
+        JSObject timer = outsideZone(bound -> setTimeout(bound, delayMillis), task::run);
+        return () -> clearTimeout(timer);
     }
+
+    @JSBody(params = {"task", "millis"}, script = "return setTimeout(task, millis);")
+    private static native JSObject setTimeout(JSObject task, double millis);
+
+    @JSBody(params = "timer", script = "clearTimeout(timer);")
+    private static native void clearTimeout(JSObject timer);
+
+    @JSFunctor
+    private interface Start extends JSObject {
+        JSObject timerFor(JSObject task);
+    }
+
+    /*
+     * With Zone.js, an Angular application is not stable while a timer of its zone runs, and each edit starts one. The
+     * task itself returns to that zone, so that Angular still notices what the application's listeners change.
+     */
+    @JSBody(params = {"start", "task"}, script = """
+            var zones = globalThis.Zone, root = zones && zones.root;
+            return root ? root.run(start, null, [zones.current.wrap(task, 'thalweg')]) : start(task);""")
+    private static native JSObject outsideZone(Start start, TimerHandler task);
 
     @Override
     public void afterTurn(Runnable task) {
@@ -58,7 +78,7 @@ public final class BrowserTimers implements Timers, WakeUps {
 
     @Override
     public Subscription onWakeUp(WakeUps.Listener listener) {
-        JSObject watch = watch(listener::wokeUp);
+        JSObject watch = outsideZone(BrowserTimers::watch, listener::wokeUp);
         return () -> abort(watch);
     }
 
@@ -86,7 +106,7 @@ public final class BrowserTimers implements Timers, WakeUps {
               };
             }
             return control;""")
-    private static native JSObject watch(TimerHandler listener);
+    private static native JSObject watch(JSObject listener);
 
     @JSBody(params = "control", script = "control.abort();")
     private static native void abort(JSObject control);
