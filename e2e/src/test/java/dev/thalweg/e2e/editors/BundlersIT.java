@@ -8,6 +8,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.thalweg.e2e.support.Samples;
+import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The elements look the same after a bundler has rewritten their stylesheet. */
+/** Vite, esbuild and webpack bundle the npm package without a configuration, and the elements look the same afterwards. */
 @Tag("interop")
 class BundlersIT extends OrderForms {
     /* Both sheets are applied in one task, so that the elements cannot change in between. */
@@ -31,6 +32,24 @@ class BundlersIT extends OrderForms {
                 });
                 return bundled.filter((style, i) => style !== original[i]);
             }""";
+
+    @Test
+    void eachEntryPointIsBundledWithoutAWarningAndWebAssemblyRuns() throws Exception {
+        Path bundlers = Samples.install("e2e/bundlers");
+        ProcessCommand.of("node", "entry-points.mjs").folder(bundlers).limit(LIMIT).run();
+        try (StaticServer site = StaticServer.of(bundlers.resolve("target/application"))) {
+            for (String bundler : List.of("vite", "esbuild", "webpack")) {
+                Page page = browser.visit(site.address("/index.html"), new Browser.NewContextOptions());
+                // Only esbuild does not copy the files that a module names.
+                assertEquals("number", page.evaluate("""
+                        async (bundler) => {
+                            await import(`./${bundler}/wasm.js`);
+                            const own = new URL("node_modules/thalweg/functions.wasm", location);
+                            return typeof (await bundled.load(bundler === "esbuild" ? own : undefined)).create_doc("ada");
+                        }""", bundler), bundler);
+            }
+        }
+    }
 
     @Test
     void stylesAreLightUnlessThePageDeclaresAColorScheme() throws Exception {

@@ -14,6 +14,11 @@ final class ImportHook {
 
     private ImportHook() {}
 
+    /** Returns TeaVM's runtime for WebAssembly with its dynamic imports hidden from bundlers. */
+    static String hideImports(String runtime) {
+        return call(runtime.replaceAll("(?<![\\w$.])import\\(", "dynamicImport("));
+    }
+
     /** Returns the changed module, or the same if it has neither. */
     static String call(String compiled) {
         // Bundlers for browsers must not include the module. Vite and webpack obey the comments, but esbuild follows

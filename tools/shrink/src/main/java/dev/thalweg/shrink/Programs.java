@@ -128,8 +128,9 @@ public final class Programs {
             }
         }
         if (!program.runtime().isEmpty()) {
-            copy("org/teavm/backend/wasm/wasm-gc-module-runtime.min.js",
-                    folder.resolve(program.runtime() + "-runtime.js"));
+            Path runtime = folder.resolve(program.runtime() + "-runtime.js");
+            copy("org/teavm/backend/wasm/wasm-gc-module-runtime.min.js", runtime);
+            Files.writeString(runtime, ImportHook.hideImports(Files.readString(runtime)));
         }
         if (!program.runtime().isEmpty() && program.debug()) {
             copy("org/teavm/backend/wasm/deobfuscator.wasm", folder.resolve(program.runtime() + "-deobfuscator.wasm"));
