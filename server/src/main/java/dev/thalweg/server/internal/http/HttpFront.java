@@ -311,9 +311,15 @@ final class HttpFront {
                 exchange.respond(page);
                 return;
             }
-            // The manual is an optional part of the demo's site. This page opens it, or says how to get it.
             List<String> segments = request.path();
-            if (segments.indexOf("docs") == 0 && !segments.getLast().contains(".")
+            boolean inManual = segments.indexOf("docs") == 0;
+            StaticPages.Page notFound = inManual ? pages.find(List.of("docs", "404.html"), false) : null;
+            if (notFound != null && segments.size() > 1) {
+                exchange.respondNotFound(notFound);
+                return;
+            }
+            // The manual is an optional part of the demo's site. This page opens it, or says how to get it.
+            if (inManual && !segments.getLast().contains(".")
                     && pages.find(List.of("docs.html"), false) != null) {
                 exchange.response().putHeader("location",
                         "../".repeat(segments.size() - (folder ? 0 : 1)) + "docs.html");

@@ -326,6 +326,16 @@ public final class Exchange {
         }
     }
 
+    /** Sends the page that a site shows for a wrong address. */
+    public void respondNotFound(StaticPages.Page page) {
+        if (answered.compareAndSet(false, true)) {
+            connection.loop().run(() -> {
+                response().putHeader("content-type", page.type());
+                end(404, page.bytes());
+            });
+        }
+    }
+
     /** Sends a response before the complete body has arrived. The client is expected to close the connection. */
     public void reject(RestResponse answer) {
         if (answered.compareAndSet(false, true)) {

@@ -63,6 +63,15 @@ class StaticPagesTest {
             // The page that explains it asks for files, and must learn that they are missing.
             assertThat(browser.send(HttpRequest.newBuilder(server.uri("/docs/none.html")).build(),
                     BodyHandlers.ofString()).statusCode()).isEqualTo(404);
+
+            write("docs/404.html", "wrong address");
+            for (String path : List.of("/docs/none.html", "/docs/data/none", "/docs/none/")) {
+                HttpResponse<String> wrong = browser.send(HttpRequest.newBuilder(server.uri(path)).build(),
+                        BodyHandlers.ofString());
+                assertThat(wrong.statusCode()).isEqualTo(404);
+                assertThat(wrong.headers().firstValue("content-type")).hasValue("text/html; charset=utf-8");
+                assertThat(wrong.body()).isEqualTo("wrong address");
+            }
         }
     }
 
