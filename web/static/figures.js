@@ -1,4 +1,4 @@
-// Fills the table of test results from proven.json, which "./dev figures" writes: {"numbers": [{"what", "subject",
+// Fills the table of test results from proven.json, which "./dev release" writes: {"numbers": [{"what", "subject",
 // "measured", "source", "href", "date"}]}. Subjects of one test with the same result share a row.
 
 // The words for the names that the tests use.
@@ -62,7 +62,6 @@ const shown = numbers.filter((number) => number.what && number.measured && numbe
 if (shown.length > 0) {
   const dates = shown.map((number) => number.date ?? "").sort();
   table.querySelector("tbody").replaceChildren(...rowsOf(shown).map(rowElement));
-  table.querySelector("[data-proven-date]").textContent = `Measured on ${dates.at(-1)}.`;
-} else {
-  document.querySelectorAll("#proven, a[href='#proven']").forEach((part) => (part.hidden = true));
+  table.querySelector("table").hidden = false;
+  Object.assign(table.querySelector("[data-proven-date]"), { className: "note", textContent: `Measured for this release on ${dates.at(-1)}.` });
 }

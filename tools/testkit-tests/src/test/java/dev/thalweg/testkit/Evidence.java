@@ -8,7 +8,7 @@ import java.time.LocalDate;
 
 /**
  * Records what a test has measured, for the section "What the tests measured" of the demo page. A test calls this after
- * its last assertion, so that a failure records nothing. {@code ./dev figures} copies the records into the page.
+ * its last assertion, so that a failure records nothing. {@code ./dev release} puts the records into the page.
  */
 public final class Evidence {
     private Evidence() {}
