@@ -6,16 +6,45 @@ const query = new URLSearchParams(location.search);
 const fragment = () => new URLSearchParams(location.hash.slice(1));
 const say = (text) => (document.querySelector("[data-rig] .stamp").textContent = text);
 
-mount(document.querySelector("[data-mount]"), {
+const place = document.querySelector("[data-mount]");
+const control = (name) => place.querySelector(`[data-control=${name}]`);
+const notice = document.querySelector("[data-notice]");
+
+// The settings of the links outlast a reload. A cut does not, because a client needs its link to start.
+const LINKS = "thalweg-demo-links";
+const links = performance.getEntriesByType("navigation")[0]?.type === "reload" && inSession((stored) => JSON.parse(stored[LINKS])) || {};
+addEventListener("pagehide", () => inSession((stored) => (stored[LINKS] = JSON.stringify({
+  latency: control("latency")?.value,
+  jitter: control("jitter")?.checked,
+  cut: document.querySelector(".rig[data-state=cut]") !== null,
+}))));
+
+// The browser may deny access to the storage.
+function inSession(use) {
+  try {
+    return use(sessionStorage);
+  } catch {
+    return undefined;
+  }
+}
+
+mount(place, {
   structures: [],
   server: query.get("server") ?? "",
   document: fragment().get("doc") ?? "",
-  latency: query.get("latency"),
+  latency: links.latency ?? query.get("latency"),
   loopback: query.has("loopback"),
   clients: query.get("clients"),
   target: query.get("target"),
   embedded: false,
 }, undefined, say).then(() => {
+  if (links.jitter) {
+    control("jitter").click();
+  }
+  if (links.cut) {
+    notice.textContent = "The reload has restored the links that you had cut.";
+  }
+  resume().catch(console.error);
   [...document.querySelectorAll("[data-rig] [data-tab]")].find(({ dataset }) => dataset.tab === query.get("tab"))?.click();
 }).catch((error) => {
   say(error.message);
@@ -27,13 +56,16 @@ const tabs = document.querySelector("[data-tabs]");
 let program;
 let tab;
 
-document.querySelector("[data-mount]").addEventListener("click", async ({ target }) => {
+place.addEventListener("click", async ({ target, isTrusted }) => {
   const button = target.closest("[data-tab], [data-pick]");
   if (!button) {
     return;
   }
   tab = button.dataset.tab;
   tabs.hidden = !tab;
+  if (isTrusted) {
+    notice.replaceChildren();
+  }
   const address = new URL(location);
   if (tab) {
     address.searchParams.set("tab", tab);
@@ -46,8 +78,56 @@ document.querySelector("[data-mount]").addEventListener("click", async ({ target
     if (!loaded) {
       program = undefined;
     } else if (tab) {
-      loaded.show(tabs, tab, serverAddress(query.get("server") ?? ""), document.querySelector("[data-rig] [data-control=latency]"));
+      loaded.show(tabs, tab, serverAddress(query.get("server") ?? ""), control("latency"));
     }
+  }
+});
+
+// The work of a tab from before a reload waits in the session storage, under a key with the id of its document.
+async function resume() {
+  const keys = inSession(Object.keys)?.filter((key) => key.startsWith("thalweg/")) ?? [];
+  const waiting = Object.entries({ Document: "report", Form: "form", Rule: "rule" })
+    .filter(([, id]) => keys.some((key) => key.includes(`thalweg-demo-${id}-`))).map(([title]) => title);
+  if (waiting.length > 0) {
+    place.dataset.unsaved = waiting.join(", ");
+    place.dispatchEvent(new Event("thalweg-unsaved"));
+    const loaded = await (program ??= loadTabs());
+    if (!loaded) {
+      program = undefined;
+    }
+    await loaded?.resume(waiting.map((title) => title.toLowerCase()), serverAddress(query.get("server") ?? ""), control("latency"));
+  }
+}
+
+addEventListener("beforeunload", (event) => {
+  const demos = [place, document.querySelector("#large > thalweg-demo")?.shadowRoot];
+  if (place.dataset.unsaved || demos.some((demo) => demo?.querySelector("[data-at-risk]"))) {
+    event.preventDefault();
+  }
+});
+
+// Words of the headline select their tabs, and keep the document.
+for (const link of document.querySelectorAll("a[data-selects]")) {
+  link.addEventListener("click", (event) => {
+    const button = place.querySelector(`[data-tab=${link.dataset.selects}]`);
+    if (button) {
+      event.preventDefault();
+      button.click();
+    }
+  });
+}
+
+document.querySelector("[data-invite]").addEventListener("click", async () => {
+  if (!fragment().has("doc")) {
+    notice.textContent = "The document has no address yet. Try again when the demo is connected.";
+    return;
+  }
+  const address = Object.assign(document.createElement("code"), { textContent: location.href });
+  // Only secure pages have a clipboard.
+  const copied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false);
+  notice.replaceChildren(`${copied ? "The address is copied." : "Copy this address."} Open it in a second browser or window, and edit in both: `, address);
+  if (!copied) {
+    getSelection().selectAllChildren(address);
   }
 });
 

@@ -102,6 +102,8 @@ function check({ structures = [], server, latency, clients, target, ...others })
   const [millis, count] = [Number(latency ?? 300), Number(clients ?? 2)];
   structures.forEach((each) => require(STRUCTURES.includes(each), "structure", each, `one of ${STRUCTURES.join(", ")}`));
   require(millis >= 0 && millis <= 2000, "latency", latency, "a number of milliseconds from 0 to 2000");
+  require(/^[!-~]{0,200}$/.test(others.document ?? "") && !/[/\\?#%]/.test(others.document ?? ""), "document", others.document,
+    "at most 200 printable ASCII characters without spaces and any of /\\?#%");
   require(count === 2 || count === 3, "clients", clients, "2 or 3");
   require(!target || target === "js" || target === "wasm-gc", "target", target, "js or wasm-gc");
   return { ...others, structures, server: serverAddress(server), latency: millis, clients: count, target };

@@ -24,7 +24,7 @@ export async function openForm(service: Service, latency: HTMLInputElement): Pro
         b.request.set("urgent", !b.request.get("urgent"));
         b.notes.insertText(b.notes.getLength(), " Bring hoses.");
     });
-    const frame = new Frame({ clients, contents: clients.map(form), latency, action, middle: element("section", { hidden: "" }) });
+    const frame = new Frame({ title: "Form", clients, contents: clients.map(form), latency, action, middle: element("section", { hidden: "" }) });
     return {
         element: frame.element,
         shown: (name) => frame.show(name, EXPLANATION),

@@ -1,7 +1,15 @@
 // What the tabs have in common. It has the markup of the first tab, so that rig.css applies.
 import type { ContainerSchema } from "thalweg/full";
+import type { Piece } from "../../../../integrations/js/stores/pieces.js";
+import { watchPage, workOf } from "../../../../integrations/js/stores/work.js";
 import { reconnect, type Client } from "./clients.js";
 import { button, element, setText } from "./dom.js";
+import { setUnsaved, unsavedBeside, watchUnsaved } from "./unsaved.js";
+
+/** The work that a client holds beside its pending edits. */
+const HELD: Partial<Record<Piece["kind"], string>> = {
+    values: "a value in its form", comment: "an unsent comment", returned: "returned work", upload: "an upload", file: "a failed image",
+};
 
 /** What a tab shows in one client. */
 export interface Content {
@@ -20,6 +28,8 @@ export interface Tab {
 }
 
 export interface FrameOptions<S extends ContainerSchema> {
+    /** The name by which the stamps of other tabs call this one. */
+    readonly title: string;
     readonly clients: readonly Client<S>[];
     readonly contents: readonly Content[];
     /** The slider of the first tab, which has the latency of all tabs. */
@@ -61,30 +71,49 @@ export class Frame<S extends ContainerSchema> {
         for (const { container } of clients) {
             container.on("*", () => this.#updateSoon());
         }
+        watchPage(() => this.#updateSoon());
+        for (const type of ["input", "keyup", "focusout"]) {
+            this.element.addEventListener(type, () => this.#updateSoon());
+        }
     }
 
     /** Prepares the frame for being shown as a tab. */
     show(name: string, explanation: string): void {
         this.element.dataset.shown = name;
         setText(this.#explanation, explanation);
+        watchUnsaved(this.#options.title, () => this.#updateSoon());
         this.update();
     }
 
     update(): void {
-        const { clients, contents, latency } = this.#options;
+        const { title: tab, clients, latency } = this.#options;
         this.#slider.value = latency.value;
         setText(this.#millis, `${latency.value} ms`);
         this.#updates.forEach((update) => update());
+        const [own, others] = [this.#status(), unsavedBeside(tab)];
+        const [state, title, detail] = own ? [own[0], own[1], others ? `${own[2]}; more in ${others}` : own[2]]
+            : others ? ["revising", "Not saved", `work waits in ${others}`] : ["converged", "Converged", "replicas identical, nothing pending"];
+        this.element.dataset.state = state;
+        setText(this.#title, title);
+        setText(this.#detail, ` — ${detail}`);
+        // A frame that is being opened, or that another document has replaced, does not speak for the tab.
+        if (this.element.isConnected) {
+            setUnsaved(tab, clients.some(({ container }) => container.dirty || workOf(container).unsaved));
+        }
+    }
+
+    /* Returns why these two clients have not converged, if they have not. */
+    #status(): [state: string, title: string, detail: string] | undefined {
+        const { clients, contents } = this.#options;
         const cut = clients.filter(({ link }) => link.isCut).map(({ letter }) => letter);
-        const [state, title, detail] = cut.length > 0 ? ["cut", "Link cut", cut.join(" and ")]
+        const [held] = clients.flatMap(({ letter, container }) =>
+            workOf(container).pieces.flatMap(({ kind }) => (HELD[kind] ? `${letter} has ${HELD[kind]}` : [])));
+        return cut.length > 0 ? ["cut", "Link cut", cut.join(" and ")]
             : clients.some(({ container }) => container.disposed) ? ["cut", "Closed", "reload the page"]
             : clients.some(({ container }) => container.connectionState !== "connected") ? ["revising", "Connecting", "edits are kept"]
             : clients.some(({ container }) => container.dirty) || contents[0].state() !== contents[1].state()
                 ? ["revising", "Revising", "edits in flight"]
-                : ["converged", "Converged", "replicas identical, nothing pending"];
-        this.element.dataset.state = state;
-        setText(this.#title, title);
-        setText(this.#detail, ` — ${detail}`);
+                : held ? ["revising", "Not saved", held] : undefined;
     }
 
     /* Events come in bursts, and in the middle of edits. */

@@ -7,6 +7,7 @@ import { openForm } from "./form.js";
 import type { Tab } from "./frame.js";
 import { openReport } from "./report.js";
 import { openOrder } from "./rule.js";
+import { tellStructures } from "./unsaved.js";
 
 type Opener = (service: Service, latency: HTMLInputElement) => Promise<Tab>;
 
@@ -21,6 +22,29 @@ const opened = new Map<Opener, Promise<Tab>>();
 const earlier = document.body.appendChild(element("div", { hidden: "" }));
 let wanted = "";
 
+function open(name: string, server: string, latency: HTMLInputElement): Promise<Tab> {
+    const opener = OPENERS[name];
+    let opening = opened.get(opener);
+    if (!opening) {
+        opening = findService(server).then(async (service) => {
+            const tab = await opener(service, latency);
+            earlier.append(tab.element);
+            tab.shown(name);
+            return tab;
+        });
+        opened.set(opener, opening);
+        // Selecting the tab again retries.
+        opening.catch(() => opened.delete(opener));
+    }
+    return opening;
+}
+
+/** Opens tabs without showing them, so that they send the work from before a reload, and all stamps count what remains. */
+export async function resume(names: readonly string[], server: string, latency: HTMLInputElement): Promise<void> {
+    await Promise.all(names.map((name) => open(name, server, latency)));
+    tellStructures();
+}
+
 /**
  * Shows a tab in an element. Its clients stay connected while other tabs are shown.
  *
@@ -29,12 +53,7 @@ let wanted = "";
  */
 export async function show(place: HTMLElement, name: string, server: string, latency: HTMLInputElement): Promise<void> {
     wanted = name;
-    const open = OPENERS[name];
-    let opening = opened.get(open);
-    if (!opening) {
-        opening = findService(server).then((service) => open(service, latency));
-        opened.set(open, opening);
-    }
+    const opening = open(name, server, latency);
     earlier.append(...place.querySelectorAll(".tab"));
     place.replaceChildren(element("p", { role: "status" }, "Loading …"));
     try {
@@ -48,8 +67,6 @@ export async function show(place: HTMLElement, name: string, server: string, lat
             }
         }
     } catch (error) {
-        // Selecting the tab again retries.
-        opened.delete(open);
         if (wanted === name) {
             place.replaceChildren(element("p", { role: "alert" }, `This tab could not be opened. ${messageOf(error)}`));
         }

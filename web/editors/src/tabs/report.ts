@@ -84,10 +84,10 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
             contents[0].race(" Bring lamps.", 0);
             contents[1].race(" Bring ropes.", -1);
         });
-        const frame = new Frame({ clients, contents, latency, action, middle: history });
+        const frame = new Frame({ title: "Document", clients, contents, latency, action, middle: history });
         const word = wordControls({ service, clients, suggestions: contents[0].suggestions, imported, status, replace });
         frame.element.classList.toggle("contract", imported);
-        frame.element.append(word);
+        frame.element.querySelector(".columns")!.before(word);
         return {
             element: frame.element,
             shown(shown) {

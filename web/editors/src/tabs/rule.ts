@@ -26,7 +26,7 @@ export async function openOrder(service: Service, latency: HTMLInputElement): Pr
     const contents = clients.map(order);
     // The rule sees only values that change, so A withdraws an approval that exists.
     const action = button("Break the rule: A approves", "race", () => contents[0].toggleApproval());
-    const frame = new Frame({ clients, contents, latency, action, middle });
+    const frame = new Frame({ title: "Rule", clients, contents, latency, action, middle });
     return {
         element: frame.element,
         shown: (name) => frame.show(name, "The service rejects an edit before others see it, and the author’s client takes it back."),
@@ -80,13 +80,19 @@ function order({ container }: Client<typeof SCHEMA>): Content & { toggleApproval
 }
 
 function row(key: string, cell: SharedCell, text: () => string, ...buttons: HTMLElement[]) {
+    /* The last value that the service has accepted. A reason is about that one. */
+    let saved = text();
     const value = element("span", { class: "row-value" });
     const reason = element("span", { class: "row-note pending-note", role: "alert" });
     const item = element("li", { class: "row", "data-key": key },
         element("span", { class: "row-name" }, key), value, element("span", { class: "row-actions" }, ...buttons), reason);
     return {
         element: item,
-        update(reasons: ReadonlyMap<string, string>) {
+        update(reasons: Map<string, string>) {
+            if (!cell.pending && text() !== saved) {
+                saved = text();
+                reasons.delete(key);
+            }
             setText(value, text());
             setText(reason, reasons.get(key) ?? "");
             item.dataset.value = text();

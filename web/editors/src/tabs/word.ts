@@ -102,7 +102,8 @@ export function wordControls<S extends ContainerSchema>(options: WordOptions<S>)
     async function open(file: string): Promise<string> {
         await options.replace(async (document) => {
             const { omissions } = await request<{ omissions: string[] }>(file, document);
-            return `Add a clause with Enter: numbers and references follow.${omissions.length > 0 ? ` Only the file has: ${omissions.join(", ")}.` : ""}`;
+            return "The contract has a new address, so other visitors stay in the previous document until you invite them again. "
+                + `Add a clause with Enter: numbers and references follow.${omissions.length > 0 ? ` Only the file has: ${omissions.join(", ")}.` : ""}`;
         });
         return "";
     }

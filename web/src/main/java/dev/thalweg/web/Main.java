@@ -63,7 +63,8 @@ public final class Main {
         String picked = read.embedded() ? null : BrowserStorage.get(PICKED);
         Platform platform = BrowserPlatform.create();
         String visitor = read.document().isEmpty() ? "" : visitor(read.document(), platform);
-        DEMOS.put(id, new Demo(read, platform, El.existing(host), picked, new Demo.Page() {
+        El place = El.existing(host);
+        Demo demo = new Demo(read, platform, place, picked, new Demo.Page() {
             @Override
             public String visitor() {
                 return visitor;
@@ -81,8 +82,8 @@ public final class Main {
 
             @Override
             public void opened(String documentId) {
+                BrowserStorage.put(VISITOR + documentId, visitor);
                 if (!read.embedded() && !read.loopback()) {
-                    BrowserStorage.put(VISITOR + documentId, visitor);
                     address("doc=" + documentId);
                 }
             }
@@ -99,7 +100,9 @@ public final class Main {
                 emit.emit(event, JsonObject.builder().put("state", state).put("sequenceNumber", sequenceNumber)
                         .put("document", documentId).build().toJson());
             }
-        }));
+        });
+        place.on("thalweg-unsaved", () -> demo.unsavedTabs(unsavedTabs(host)));
+        DEMOS.put(id, demo);
         return id;
     }
 
@@ -125,6 +128,10 @@ public final class Main {
     public interface EventListener extends JSObject {
         void emit(String event, String detail);
     }
+
+    /* editors/src/tabs/unsaved.ts writes this attribute. */
+    @JSBody(params = "host", script = "return host.getAttribute('data-unsaved') || '';")
+    private static native String unsavedTabs(JSObject host);
 
     @JSBody(params = "fragment", script = "history.replaceState(history.state, '', '#' + fragment);")
     private static native void address(String fragment);

@@ -47,7 +47,10 @@ class AccessibilityIT {
         assertThat(focused(demo)).as("focus can be seen").doesNotContainEntry("outline", "none");
         tabTo(demo, "Tab", Map.of("control", "more"));
         press(demo, "Enter");
-        tabTo(demo, "Tab", Map.of("pick", "claims"));
+        tabTo(demo, "Tab", Map.of("pick", "cell"));
+        press(demo, "Enter");
+        demo.converges(Map.of("flood-warning", "advisory"));
+        tabTo(demo, "Shift+Tab", Map.of("pick", "claims"));
         press(demo, "Enter");
         demo.converges(Map.of("north-levee", "free"));
         tabTo(demo, "Tab", Map.of("client", "a", "key", "north-levee", "action", "claim"));
@@ -56,9 +59,7 @@ class AccessibilityIT {
         assertThat(focused(demo)).as("the focus stays where it was").containsEntry("key", "north-levee")
                 .containsEntry("client", "a");
 
-        tabTo(demo, "Shift+Tab", Map.of("control", "more"));
-        press(demo, "Enter");
-        tabTo(demo, "Tab", Map.of("pick", "or-map"));
+        tabTo(demo, "Shift+Tab", Map.of("pick", "or-map"));
         press(demo, "Enter");
         demo.converges(Map.of("wash-fill", "12"));
         tabTo(demo, "Tab", Map.of("client", "b", "key", "wash-fill", "action", "strike"));
@@ -221,7 +222,7 @@ class AccessibilityIT {
                 "text", "claims")) {
             demo.pick(panel);
             demo.race();
-            demo.convergesWithResult("A and B edited");
+            demo.convergesWithResult(panel.equals("directory") ? "was returned" : "A and B edited");
             Axe.findsNothingSerious(demo.page(), panel);
         }
         demo.root().locator(".log-line").first().click();

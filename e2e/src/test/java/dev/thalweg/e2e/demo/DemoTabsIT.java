@@ -224,6 +224,7 @@ class DemoTabsIT {
 
         page.waitForFileChooser(() -> control(tab, "import").click()).setFiles(file);
         assertThat(control(tab, "download")).hasText("Download the redline");
+        assertThat(tab.locator(".word")).containsText("new address, so other visitors stay in the previous document");
         assertThat(b.locator(".thalweg-reference")).hasText("1");
         typeAfter(a, "Flood plan", "\nWatch the gauge.");
         chooseInMenu("clause");
@@ -315,8 +316,10 @@ class DemoTabsIT {
         control(b, "approve").click();
         assertThat(value(a, "approved")).hasText("yes");
         assertThat(b.locator("[data-received]")).hasAttribute("data-received", "1");
-        control(a, "decrement").click();
-        assertThat(value(b, "sandbags")).hasText("400");
+        assertThat(reason(a, "approved")).isEmpty();
+        assertThat(reason(a, "sandbags")).hasText("The depot has 500 bags");
+        control(b, "decrement").click();
+        assertThat(value(a, "sandbags")).hasText("400");
         assertThat(reason(a, "sandbags")).isEmpty();
     }
 
@@ -456,6 +459,7 @@ class DemoTabsIT {
             Assertions.assertThat(status.x + status.width <= link.x || status.y + status.height <= link.y)
                     .as("the status is clear of the button at %d pixels", width).isTrue();
         }
+        control(a, "link").tap();
         select("document");
         threadsOf(a).suggestions().tap();
         assertThat(tab).not().containsText("Only B");

@@ -6,6 +6,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import dev.thalweg.e2e.support.DemoPage;
 import dev.thalweg.e2e.support.OneTarget;
+import dev.thalweg.e2e.support.ResettingProxy;
 import dev.thalweg.e2e.support.Snapshot;
 import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.e2e.support.TestBrowser;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The custom element in a page with another origin, and the demo in an iframe. */
 class EmbedIT {
@@ -112,6 +114,38 @@ class EmbedIT {
         framed.converges(Map.of("north-levee", "free"));
         framed.client("b").row("north-levee").claim();
         assertThat(framed.converges(Map.of("north-levee", "B")).target()).isEqualTo(target);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"js", "wasm-gc"})
+    @Tag("slow")
+    void anElementWaitsForItsServerAndThenShowsTheNamedDocument(String target) throws IOException {
+        browser.expect("ERR_(CONNECTION|EMPTY|SOCKET)");
+        DemoPage first = browser.open("target=js", "");
+        first.converges();
+        first.client("a").row("low-ford").increment();
+        first.converges(Map.of("low-ford", "43"));
+        try (ResettingProxy proxy = new ResettingProxy(browser.server().port())) {
+            proxy.refuse(true);
+            Page page = browser.blank(new Browser.NewContextOptions());
+            page.addInitScript("""
+                    window.converged = new Set();
+                    addEventListener("thalweg-converged", ({ detail }) => converged.add(detail.document));""");
+            page.navigate(browser.server().address("/embed.html?structure=map&latency=0&target=" + target + "&server="
+                    + proxy.url() + "&document=" + first.documentId()));
+            DemoPage demo = browser.demo(page, "[data-rig]");
+            demo.shows(shown -> {
+                assertThat(shown.stamp()).startsWith("Server not reached");
+                assertThat(shown.said()).startsWith("Waiting for " + proxy.url());
+                assertThat(shown.client("a").rows()).isEmpty();
+            });
+            assertThat(page.evaluate("[...converged]")).isEqualTo(List.of());
+
+            proxy.refuse(false);
+            demo.converges(Map.of("low-ford", "43"));
+            assertThat(page.evaluate("[...converged]")).isEqualTo(List.of(first.documentId()));
+            page.close();
+        }
     }
 
     private Page visit(String target) {

@@ -123,11 +123,41 @@ class HostingIT {
     }
 
     @Test
+    void theManualHasAPageForAWrongAddress() {
+        assumeTrue(Files.exists(SITE.resolve("docs/index.html")), "the site was built without npm");
+        browser.expect("404");
+        Page page = browser.blank(new NewContextOptions());
+        assertThat(page.navigate(browser.server().address("/docs/data/nothing.html")).status()).isEqualTo(404);
+        assertThat(page.locator("h1")).hasText("PAGE NOT FOUND");
+    }
+
+    @Test
+    void aPhoneHasReadableTablesAndDemosThatFollowTheSchemeOfTheManual() {
+        assumeTrue(Files.exists(SITE.resolve("docs/index.html")), "the site was built without npm");
+        Page page = browser.visit(browser.server().address("/docs/embed-demo.html"),
+                new NewContextOptions().setViewportSize(390, 844));
+        assertThat(page.locator(".vp-doc td").all()).isNotEmpty()
+                .allSatisfy(cell -> assertThat(cell.boundingBox().width).isGreaterThan(150));
+
+        page.navigate(browser.server().address("/docs/data/maps.html"));
+        page.locator(".demo").scrollIntoViewIfNeeded();
+        assertThat(page.locator("[data-rig]")).hasCSS("background-color", "rgb(255, 255, 255)");
+        page.locator(".VPSwitchAppearance").first().dispatchEvent("click");
+        assertThat(page.locator("[data-rig]")).hasCSS("background-color", "rgb(18, 24, 30)");
+
+        page.navigate(browser.server().address("/docs/elements.html"));
+        page.locator(".demo").first().scrollIntoViewIfNeeded();
+        assertThat(page.locator(".demo iframe").first().contentFrame().locator("html"))
+                .hasCSS("background-color", "rgb(18, 24, 30)");
+    }
+
+    @Test
     void anInvalidOptionIsNamed() {
         browser.expect("must be .*, was");
         Page page = browser.blank(new NewContextOptions());
         Map.of("structure=map+conter", "matrix, was \"conter\".",
                 "latency=500ms", "latency must be a number of milliseconds from 0 to 2000, was \"500ms\".",
+                "document=flood+plan", "without spaces and any of /\\?#%, was \"flood plan\".",
                 "clients=4", "clients must be 2 or 3, was \"4\".",
                 "target=wasm", "target must be js or wasm-gc, was \"wasm\".").forEach((query, message) -> {
                     page.navigate(browser.server().address("/embed.html?" + query));

@@ -143,6 +143,18 @@ class LayoutIT {
 
     @Test
     @Tag("slow")
+    void theOutlineOfADemoDoesNotCoverTheOneAbove() {
+        Page page = embed("", 700, "structure='counter' latency='0'");
+        page.locator("thalweg-demo").evaluate("first => first.after(first.cloneNode())");
+        Locator demos = page.locator("[data-rig]");
+        browser.demo(page, demos.nth(0)).converges();
+        browser.demo(page, demos.nth(1)).converges();
+        int outline = (int) demos.last().evaluate("shown => parseInt(getComputedStyle(shown).outlineWidth)");
+        assertThat(demos.last().boundingBox().y - outline).isGreaterThanOrEqualTo(bottom(demos.first()));
+    }
+
+    @Test
+    @Tag("slow")
     void aStickyBarStopsBelowTheHeaderOfTheSite() {
         Page page = embed("--thalweg-sticky-top: 50px", 360, "structure='map' latency='0'");
         DemoPage demo = browser.demo(page, "[data-rig]");

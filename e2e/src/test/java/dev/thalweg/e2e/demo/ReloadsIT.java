@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser.NewContextOptions;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.thalweg.e2e.support.DemoPage;
 import dev.thalweg.e2e.support.TestBrowser;
@@ -109,6 +110,7 @@ class ReloadsIT {
         demo.race();
         page.reload();
         demo.converges(Map.of("sandbags-placed", "128"));
+        demo.convergesWithResult("A request of B was not sent, because the reload has ended it");
         assertNotSent(List.of(new Request("claims", "north-levee", "claim")));
 
         // The service has this edit, and its acknowledgement is on the way.
@@ -130,18 +132,46 @@ class ReloadsIT {
     }
 
     @Test
-    void aLateRemovalReturnsWithItsReasonAndTheWorkStays() {
+    void aReloadKeepsTheLatencyAndSaysThatItHasRestoredALink() {
+        demo.latency(150);
+        demo.jitter(true);
+        b.toggleLink();
+        demo.shows(shown -> assertThat(shown.state()).isEqualTo("cut"));
+        page.reload();
+        demo.converges();
+        assertThat(demo.control("latency")).hasValue("150");
+        assertThat(demo.control("jitter")).isChecked();
+        assertThat(page.locator("[data-notice]")).hasText("The reload has restored the links that you had cut.");
+    }
+
+    @Test
+    void aLateRemovalPlaysInThreeStepsAndReturnsEachTimeThatItIsLate() {
+        Locator steps = demo.root().locator(".story li");
+        Locator returned = b.root().locator("[data-returned]");
         demo.control("late").click();
         demo.shows(shown -> {
             assertThat(shown.value("a", "upper-reach")).isEqualTo("17");
             assertThat(shown.value("b", "upper-reach")).isEqualTo("no book");
         });
         demo.converges(Map.of("upper-reach", "17"));
-        assertThat(b.root().locator("[data-key=upper-reach] .row-note")).containsText("returned: Another user");
-        assertThat(b.root().locator("[data-key=upper-reach]")).isInViewport();
+        assertThat(returned).containsText("Another user has edited what this change would remove");
+        assertThat(steps).containsText(new String[] {"B goes offline", "A knows nothing", "goes back to B"});
+        assertThat(steps.last()).hasAttribute("aria-current", "step");
+        assertThat(steps.first()).isInViewport();
+        assertThat(returned.getByText("Dismiss")).isInViewport();
         demo.screenshot("late-" + width);
+        returned.getByText("Dismiss").click();
+        assertThat(returned).isHidden();
 
+        b.toggleLink();
         b.row("upper-reach").act("delete");
-        assertThat(demo.converges(Map.of("upper-reach", "no book")).client("b").row("upper-reach").note()).isEmpty();
+        demo.client("a").row("upper-reach").increment();
+        demo.shows(shown -> assertThat(shown.log()).anyMatch(line -> line.endsWith("soundings = 18 · A")));
+        b.toggleLink();
+        demo.converges(Map.of("upper-reach", "18"));
+        returned.getByText("Do it anyway").click();
+        assertThat(demo.converges(Map.of("upper-reach", "no book")).client("a").row("upper-reach").note())
+                .isEqualTo("removed by another client");
+        assertThat(returned).isHidden();
     }
 }

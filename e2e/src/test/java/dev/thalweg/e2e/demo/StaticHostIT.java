@@ -51,6 +51,17 @@ class StaticHostIT {
 
     @Test
     @Tag("slow")
+    void aNamedDocumentIsSaidToNeedAServer() throws IOException {
+        browser.expect("40[45].* at .*/api/demo/token");
+        try (StaticServer host = StaticServer.of(SITE)) {
+            browser.demo(browser.visit(host.address("/embed.html?structure=map&document=handbook&target=js"),
+                    new Browser.NewContextOptions()), "[data-rig]")
+                    .convergesWithResult("The document handbook needs a server. This is a new one in the page.");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void theServicesPageCanSequenceLocally() {
         DemoPage demo = browser.open("loopback", "");
         demo.pick("counter");

@@ -202,16 +202,9 @@ class StructurePanelsIT {
         demo.converges(Map.of("estuary", "0"));
 
         demo.race();
-        Snapshot written = demo.shows(shown -> assertThat(shown.log())
-                .anyMatch(line -> line.matches(".*soundings = (18|11|5) · B")));
-        String book = String.join("\n", written.log()).replaceFirst("(?s).*?set /([a-z-]+)/soundings.*", "$1");
-        Snapshot raced = demo.converges();
-        // The deletion is returned if it reaches the service second.
-        boolean deleted = raced.log().stream().anyMatch(line -> line.endsWith("delete folder /" + book + " · A"));
-        assertThat(raced.value("a", book).equals("no book")).isEqualTo(deleted);
-        assertThat(raced.client("a").row(book).note().startsWith("returned: ")).isEqualTo(!deleted);
-        assertThat(raced.log())
-                .anyMatch(line -> line.contains("set /" + book + "/soundings = ") && line.endsWith(" · B"));
+        Snapshot raced = demo.convergesWithResult("An edit of B was returned");
+        assertThat(raced.log()).anyMatch(line -> line.matches(".*soundings = (18|11|5) · A"));
+        assertThat(raced.client("b").rows().values()).noneMatch(row -> row.value().equals("no book"));
         assertThat(raced.rule()).contains("goes back to its author");
         demo.screenshot("directory-" + target);
 

@@ -24,6 +24,7 @@ final class ClientView {
     private final El digest = El.of("dd", "");
     private final El link;
     private final El reload;
+    private final ReturnedView returned;
     private final List<RowView> rows = new ArrayList<>();
     private @Nullable Panel<?> shown;
     private @Nullable TextView editor;
@@ -33,7 +34,7 @@ final class ClientView {
         this.model = model;
         this.replica = replica;
         drawing.attr("viewBox", "0 0 " + SvgShape.WIDTH + " " + SvgShape.HEIGHT).attr("aria-hidden", "true");
-        El title = El.of("h3", "").text("Client " + replica.name());
+        El title = El.of("h3", "").text("Client " + replica.user());
         El head = El.of("div", "client-head", title, pending);
         link = El.button("", () -> model.toggleLink(replica)).attr("data-control", "link");
         reload = El.button("Reload", () -> model.reload(replica)).attr("data-control", "reload-client")
@@ -41,8 +42,9 @@ final class ClientView {
         El foot = El.of("div", "client-foot", El.of("dl", "", pair("link", connection), pair("in flight", travelling),
                 pair("digest", digest)),
                 El.of("div", "client-buttons", reload, link));
-        element = El.of("section", "client", head, drawing, list, foot).attr("data-client", replica.id())
-                .attr("aria-label", "Client " + replica.name());
+        returned = new ReturnedView(model, replica, link::focus);
+        element = El.of("section", "client", head, drawing, returned.element(), list, foot)
+                .attr("data-client", replica.id()).attr("aria-label", "Client " + replica.user());
     }
 
     El element() {
@@ -77,10 +79,10 @@ final class ClientView {
         }
         if (editor == null && container != null && boundPanel != null
                 && boundPanel.object() instanceof SharedString string) {
-            editor = new TextView(model, container, replica.name(), string);
+            editor = new TextView(model, container, replica.user(), string);
             element.insert(editor.element(), drawing);
         }
-        drawing.flag("hidden", editor != null);
+        drawing.flag("hidden", returned.show() || editor != null);
         list.flag("hidden", editor != null);
         if (editor != null) {
             editor.show();

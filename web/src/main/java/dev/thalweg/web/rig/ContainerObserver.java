@@ -3,6 +3,8 @@ package dev.thalweg.web.rig;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.container.ReturnedItem;
+import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.ChannelEvent;
 import dev.thalweg.json.JsonObject;
@@ -53,18 +55,37 @@ final class ContainerObserver {
         }
         container.subscribe(event -> heard(replica, caused, event));
         container.onRejectedEdit(rejected -> {
-            rejected.edits().forEach(edit -> inPanel(replica, edit,
-                    (panel, operation) -> panel.note(operation, "returned: " + rejected.reason())));
+            rejected.edits().forEach(edit -> inPanel(replica, edit, (panel, operation) -> panel.forgetEdits()));
             model.showMessage("An edit of " + replica.name() + " was returned: " + rejected.reason() + ".");
         });
+        container.watchReturnedWork(all -> returned(replica, all));
         container.unsentEdits().forEach(edit -> inPanel(replica, edit, BoundPanel::restored));
-        named(container.clientId(), replica.name());
+        named(container.clientId(), replica.user());
+    }
+
+    private void returned(Replica replica, List<ReturnedWork<Container>> all) {
+        List<Replica.Returned> shown = new ArrayList<>();
+        for (ReturnedWork<Container> work : all) {
+            for (ReturnedItem item : work.items()) {
+                inPanel(replica, item.edits().get(0), (bound, operation) -> {
+                    // The row of a request has its result.
+                    if (!bound.panel().makesRequests()) {
+                        shown.add(new Replica.Returned(bound.panel(), bound.panel().describe(operation), item));
+                    }
+                });
+            }
+        }
+        replica.returned = shown;
+        model.changed();
     }
 
     /** Reports an edit from a replica's store that will never be sent. */
     void notSent(Replica replica, UnsentEdit edit) {
-        inPanel(replica, edit, (panel, operation) -> panel.note(operation, BoundPanel.NOT_SENT));
-        model.showMessage("An edit of " + replica.name() + " was not sent: " + edit.reason() + ".");
+        inPanel(replica, edit, (bound, operation) -> bound.note(operation, BoundPanel.NOT_SENT));
+        Panel<?> panel = paths.get(edit.path());
+        model.showMessage(panel != null && panel.makesRequests()
+                ? "A request of " + replica.name() + " was not sent, because the reload has ended it. Make it again."
+                : "An edit of " + replica.name() + " was not sent: " + edit.reason() + ".");
     }
 
     private void inPanel(Replica replica, UnsentEdit edit, BiConsumer<BoundPanel<?>, JsonObject> action) {
@@ -149,7 +170,7 @@ final class ContainerObserver {
         if (connection.state() == ConnectionState.CONNECTED && replica.connectionOpened()) {
             model.showMessage("The server responds to " + replica.name() + " again.");
         }
-        named(connection.clientId(), replica.name());
+        named(connection.clientId(), replica.user());
     }
 
     private void disconnected(Replica replica) {

@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A demo in an element of a page: the model and its view. */
 public final class Demo {
+    private static final double RETRY_MILLIS = 1_500;
+
     private final DemoModel model;
 
     /** Receives the events of a demo, and provides what outlasts a reload. */
@@ -39,7 +41,7 @@ public final class Demo {
      */
     public Demo(DemoOptions options, Platform platform, El host, @Nullable String picked, Page page) {
         Bridge bridge = new Bridge(page);
-        model = new DemoModel(options, platform, bridge);
+        model = new DemoModel(options, page.visitor(), platform, bridge);
         for (Panel<?> panel : model.panels()) {
             if (panel.id().equals(picked)) {
                 model.pick(panel);
@@ -54,15 +56,20 @@ public final class Demo {
         host.attr("data-visitor", page.visitor());
     }
 
+    /** Sets the names of the page's other tabs that have unsaved work, or an empty text. */
+    public void unsavedTabs(String names) {
+        model.unsavedTabs(names);
+    }
+
     /** Stops the demo. */
     public void stop() {
         model.stop();
     }
 
-    /* Uses the service in the options, otherwise the one that served the page, otherwise one inside the page. */
+    /* Waits for the service in the options. Without one, it uses that which served the page, or else one inside the page. */
     private void find(DemoOptions options, Platform platform, Page page) {
         if (options.loopback()) {
-            model.begin(new LoopbackDemoService(platform, "no server: ordering in this page"));
+            model.begin(new LoopbackDemoService(platform));
             return;
         }
         String address = options.service();
@@ -75,9 +82,12 @@ public final class Demo {
 
             @Override
             public void failed(Failure failure) {
-                model.begin(new LoopbackDemoService(platform, options.server().isEmpty()
-                        ? "no server: ordering in this page"
-                        : "server not reached: ordering in this page"));
+                if (options.server().isEmpty()) {
+                    model.begin(new LoopbackDemoService(platform));
+                } else {
+                    model.waitFor(failure);
+                    model.after(RETRY_MILLIS, () -> find(options, platform, page));
+                }
             }
         });
     }

@@ -67,9 +67,11 @@ final class DemoModel {
     private String documentId;
     private @Nullable LogEntry inspected;
     private String message = "";
+    private String unsavedTabs = "";
     private boolean stopped;
 
-    DemoModel(DemoOptions options, Platform platform, Listener listener) {
+    /** @param visitor what follows the letters of the clients in the names of their users */
+    DemoModel(DemoOptions options, String visitor, Platform platform, Listener listener) {
         this.options = options;
         this.platform = platform;
         this.listener = listener;
@@ -85,7 +87,7 @@ final class DemoModel {
         for (int i = 0; i < options.clients(); i++) {
             Link link = new Link(platform.timers(), platform.ids());
             link.latency(latency);
-            replicas.add(new Replica(IDS.get(i), NAMES.get(i), link, names));
+            replicas.add(new Replica(IDS.get(i), NAMES.get(i), visitor, link, names));
         }
     }
 
@@ -170,7 +172,21 @@ final class DemoModel {
                     log.operationsAfter(replica.sequenceNumber()), replica.pending(), replica.digest()));
         }
         log.everyoneHas(everyone);
-        return DemoStatus.of(states, travelling);
+        DemoStatus status = DemoStatus.of(states, travelling);
+        return unsavedTabs.isEmpty() ? status : new DemoStatus.WithUnsavedTabs(status, unsavedTabs);
+    }
+
+    /** Whether a client has pending work that would end with the page. */
+    boolean atRisk() {
+        boolean stored = demoService != null && demoService.store() != null;
+        for (Replica replica : replicas) {
+            for (BoundPanel<?> boundPanel : replica.boundPanels()) {
+                if (stored ? boundPanel.hasRequests() : replica.pending() > 0) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     // Operations.
@@ -189,8 +205,11 @@ final class DemoModel {
             return;
         }
         this.demoService = demoService;
-        if (demoService.address().isEmpty()) {
-            // The document in the page's address cannot exist in a service that starts with the page.
+        // The wait for the server is over.
+        message = "";
+        if (demoService.address().isEmpty() && !documentId.isEmpty()) {
+            // It cannot exist in a service that starts with the page.
+            showMessage("The document " + documentId + " needs a server. This is a new one in the page.");
             documentId = "";
         }
         if (documentId.isEmpty()) {
@@ -198,6 +217,18 @@ final class DemoModel {
         } else {
             replicas.forEach(replica -> loader.load(demoService, replica));
         }
+        changed();
+    }
+
+    /** Shows that the server in the options has not answered, and that the demo goes on trying. */
+    void waitFor(Failure failure) {
+        replicas.forEach(Replica::connectionFailed);
+        showFailure("Waiting for " + options.service(), failure);
+    }
+
+    /** Sets the names of the page's other tabs that have unsaved work, or an empty text. */
+    void unsavedTabs(String names) {
+        unsavedTabs = names;
         changed();
     }
 
@@ -236,6 +267,7 @@ final class DemoModel {
     void act(Replica replica, String key, Action action) {
         BoundPanel<?> boundPanel = replica.boundPanel(panel);
         if (boundPanel != null) {
+            replica.dismissReturned(panel);
             boundPanel.act(key, action);
             changed();
         }
@@ -255,12 +287,27 @@ final class DemoModel {
         }
         Race race = first.plan(platform.ids().fraction());
         if (race == null) {
-            showMessage("Nothing left to race for: reset the sheet.");
+            showMessage("Nothing is left to race for: press Reset.");
             return;
         }
+        replicas.forEach(replica -> replica.dismissReturned(panel));
+        boolean ordered = panel.returnsSecondEdit() && letFirstWin();
         first.race(race, Side.FIRST);
         second.race(race, Side.SECOND);
-        showMessage("A and B edited " + race.key() + " concurrently.");
+        showMessage("A and B edited " + race.key() + " concurrently."
+                + (ordered ? " B is offline for a moment, so A is first." : ""));
+    }
+
+    /* The service in the page does not recognize late edits. A client that reconnects does so with any service. */
+    private boolean letFirstWin() {
+        Replica first = replicas.get(0);
+        Replica second = replicas.get(1);
+        if (first.link().isCut() || second.link().isCut()) {
+            return false;
+        }
+        second.link().cut();
+        after(0, () -> when(first::isSaved, () -> restoreLink(second)));
+        return true;
     }
 
     void latency(int millis) {
@@ -278,19 +325,37 @@ final class DemoModel {
     /** Cuts or restores the link of a client. */
     void toggleLink(Replica replica) {
         if (replica.link().isCut()) {
-            replica.link().restore();
-            Container container = replica.container();
-            if (container != null) {
-                // Connects immediately instead of after the back-off delay.
-                container.disconnect();
-                container.connect();
-            }
             showMessage("Link of " + replica.name() + " restored: it catches up, then resubmits its pending edits.");
-            loader.resume(replica);
+            restoreLink(replica);
         } else {
             replica.link().cut();
             showMessage("Link of " + replica.name()
                     + " cut: you can still edit. A reload keeps edits, but not requests such as claims.");
+        }
+    }
+
+    /** Restores the link of a client if it is cut. */
+    void restoreLink(Replica replica) {
+        if (!replica.link().isCut()) {
+            return;
+        }
+        replica.link().restore();
+        Container container = replica.container();
+        if (container != null) {
+            // Connects immediately instead of after the back-off delay.
+            container.disconnect();
+            container.connect();
+        }
+        loader.resume(replica);
+        changed();
+    }
+
+    /** Makes an edit again that has come back to a client. */
+    void repeat(Replica replica, Replica.Returned returned) {
+        BoundPanel<?> boundPanel = replica.boundPanel(returned.panel());
+        if (boundPanel != null) {
+            boundPanel.edit(returned.item()::repeat);
+            showMessage(replica.name() + " has made its edit again.");
         }
     }
 
@@ -344,6 +409,7 @@ final class DemoModel {
                 BoundPanel<?> own = replica.boundPanel(panel);
                 if (own != null) {
                     own.releaseAll();
+                    replica.dismissReturned(panel);
                 }
             }
             boundPanel.reset();

@@ -173,6 +173,30 @@ sealed interface DemoStatus {
     }
 
     /**
+     * Other tabs of the page have work that the service lacks.
+     *
+     * @param own the status of these replicas
+     * @param tabs the names of those tabs
+     */
+    record WithUnsavedTabs(DemoStatus own, String tabs) implements DemoStatus {
+        @Override
+        public String state() {
+            return own instanceof Converged ? "revising" : own.state();
+        }
+
+        @Override
+        public String title() {
+            return own instanceof Converged ? "Not saved" : own.title();
+        }
+
+        @Override
+        public String detail() {
+            return own instanceof Converged || own.detail().isEmpty() ? "work waits in " + tabs
+                    : own.detail() + "; more in " + tabs;
+        }
+    }
+
+    /**
      * Computes the status.
      *
      * @param replicas the states of all replicas

@@ -31,6 +31,7 @@ final class DemoView {
     private final InspectorView inspector;
     private final SummaryView summary;
     private final FluidClientView stock;
+    private final StoryView story;
     private final ToolsView tools;
     private final MarginView margin;
     private boolean due;
@@ -45,7 +46,9 @@ final class DemoView {
         picker = new PickerView(model);
         stock = new FluidClientView(model);
         controls = new ControlsView(model);
-        tools = new ToolsView(model, stock);
+        LateRemoval lateRemoval = new LateRemoval(model);
+        story = new StoryView(lateRemoval);
+        tools = new ToolsView(model, stock, lateRemoval);
         sequencer = new SequencerView(model);
         status = new StatusView(model);
         inspector = new InspectorView(model, sequencer::focus);
@@ -69,8 +72,8 @@ final class DemoView {
         }
         El legend = El.of("p", "legend", El.of("span", "legend-pending").text("pending"),
                 El.of("span", "legend-sequenced").text("sequenced"));
-        root.add(rule, legend, strip.element(), controls.element(), status.element(), columns, stock.element(),
-                tools.element(), inspector.element(), summary.element(), margin.element());
+        root.add(rule, legend, strip.element(), controls.element(), status.element(), story.element(), columns,
+                stock.element(), tools.element(), inspector.element(), summary.element(), margin.element());
         host.only(List.of(root));
         show();
     }
@@ -96,13 +99,15 @@ final class DemoView {
         due = false;
         DemoStatus now = model.status();
         root.attr("data-state", now.state()).attr("data-sequence-number", model.log().latest())
-                .flag("data-loopback", model.demoService() instanceof LoopbackDemoService);
+                .flag("data-loopback", model.demoService() instanceof LoopbackDemoService)
+                .flag("data-at-risk", model.atRisk());
         picker.show();
         rule.text(model.panel().rule());
         strip.show();
         controls.show();
         tools.show();
         clients.forEach(ClientView::show);
+        story.show();
         sequencer.show();
         status.show(now);
         inspector.show();
@@ -118,26 +123,9 @@ final class DemoView {
             return;
         }
         lastEvent = mark;
-        switch (now) {
-            case DemoStatus.Converged converged -> emit("thalweg-converged", now);
-            case DemoStatus.Diverged diverged -> emit("thalweg-diverged", now);
-            case DemoStatus.Loading loading -> {
-                // Only convergence and divergence are reported.
-            }
-            case DemoStatus.Revising revising -> {
-                // Only convergence and divergence are reported.
-            }
-            case DemoStatus.LinkCut cut -> {
-                // Only convergence and divergence are reported.
-            }
-            case DemoStatus.ServerNotReached gone -> {
-                // Only convergence and divergence are reported.
-            }
+        if (now.state().equals("converged") || now.state().equals("diverged")) {
+            page.emit("thalweg-" + now.state(), now.state(), model.log().latest(), model.documentId());
         }
-    }
-
-    private void emit(String event, DemoStatus now) {
-        page.emit(event, now.state(), model.log().latest(), model.documentId());
     }
 
     /* The rate decreases while nothing happens, so it must be updated by a timer. */

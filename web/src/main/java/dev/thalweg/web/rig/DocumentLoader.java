@@ -34,6 +34,7 @@ import java.util.function.Consumer;
 final class DocumentLoader {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
+    private static final double RETRY_MILLIS = 1_500;
     /* Ignores what the store has of a document. */
     private static final StoreUser WITHOUT_COPIES = new StoreUser() {
         @Override
@@ -124,10 +125,20 @@ final class DocumentLoader {
                     available(at);
                     load(at, first);
                 } else {
-                    model.showFailure("The document could not be created", failure);
+                    fail("The document could not be created", failure, () -> create(at, wish));
                 }
             }
         });
+    }
+
+    private void fail(String what, Failure failure, Runnable again) {
+        model.showFailure(what, failure);
+        if (failure.retryable()) {
+            model.after(RETRY_MILLIS, () -> {
+                model.showMessage("");
+                again.run();
+            });
+        }
     }
 
     private void available(DemoService at) {
@@ -223,7 +234,8 @@ final class DocumentLoader {
                             interrupted.put(replica, () -> load(at, replica, user));
                             model.showMessage(replica.name() + " loads the document when its link is restored.");
                         } else if (failure.code() != NOT_FOUND || exists) {
-                            model.showFailure(replica.name() + " could not load the document", failure);
+                            fail(replica.name() + " could not load the document", failure,
+                                    () -> load(at, replica, user));
                         } else if (available) {
                             load(at, replica);
                         } else if (replica == model.replicas().get(0)) {

@@ -11,12 +11,9 @@ import dev.thalweg.web.link.LinkObserver;
 /** A service inside the page, with the same sequencer as the server. Its documents are lost when the page is closed. */
 final class LoopbackDemoService implements DemoService {
     private final LoopbackService service;
-    private final String note;
 
-    /** @param note describes the location */
-    LoopbackDemoService(Platform platform, String note) {
+    LoopbackDemoService(Platform platform) {
         this.service = LoopbackService.automatic(platform.timers(), platform.ids(), LoopbackOptions.DEFAULT);
-        this.note = note;
     }
 
     @Override
@@ -26,7 +23,7 @@ final class LoopbackDemoService implements DemoService {
 
     @Override
     public String note() {
-        return note;
+        return "no server: ordering in this page";
     }
 
     @Override

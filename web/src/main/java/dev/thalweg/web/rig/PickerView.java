@@ -8,15 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the panel to show: the first ones have buttons in a row, the others are in a list that opens on demand. On the
- * front page, the row also has the tabs whose contents {@code page.js} loads.
+ * front page, a second group has the features, whose contents {@code page.js} loads.
  */
 final class PickerView {
     private static final int MOST_CELLS = 7;
     private static final int CELLS_BESIDE_LIST = 6;
-    private static final int CELLS_BESIDE_TABS = 3;
     /** The id, the title and the subtitle of each tab. */
-    private static final String[][] TABS = {{"document", "Document", "rich text, board"},
-        {"form", "Form", "plain HTML"}, {"rule", "Rule", "checked in Java"}, {"history", "History", "with restore"}};
+    private static final String[][] TABS = {{"document", "Document", "text, board"},
+        {"form", "Form", "plain HTML"}, {"rule", "Rule", "in Java"}, {"history", "History", "restore"}};
 
     private final DemoModel model;
     private final List<El> picks = new ArrayList<>();
@@ -26,7 +25,7 @@ final class PickerView {
     private final El moreStructure = El.of("span", "");
     private final El more;
     private final El list = El.of("div", "picker-list").attr("role", "group").attr("aria-label", "More structures");
-    private final El element = El.of("div", "picker").attr("role", "group").attr("aria-label", "Structure to show");
+    private final El element = El.of("div", "picker");
     private boolean open;
     /** The tab that is shown instead of the model's panel. */
     private @Nullable El tab;
@@ -41,12 +40,13 @@ final class PickerView {
                 close();
             }));
         }
-        cells = panels.size() <= MOST_CELLS ? panels.size() : tabs.isEmpty() ? CELLS_BESIDE_LIST : CELLS_BESIDE_TABS;
+        cells = panels.size() <= MOST_CELLS ? panels.size() : CELLS_BESIDE_LIST;
+        El structures = group("Data structures");
         for (int i = 0; i < panels.size(); i++) {
             Panel<?> panel = panels.get(i);
             El pick = button(panel.title(), panel.structure()).attr("data-pick", panel.id());
             if (i < cells) {
-                element.add(pick.on("click", () -> pick(panel)));
+                structures.add(pick.on("click", () -> pick(panel)));
             } else {
                 list.add(pick.add(El.of("span", "picker-rule").text(panel.rule())).on("click", () -> {
                     pick(panel);
@@ -54,9 +54,6 @@ final class PickerView {
                 }));
             }
             picks.add(pick);
-            if (i == 0) {
-                tabs.forEach(element::add);
-            }
         }
         more = El.of("button", "picker-more", moreTitle, moreStructure).attr("type", "button")
                 .attr("data-control", "more").on("click", () -> {
@@ -64,8 +61,12 @@ final class PickerView {
                     show();
                 });
         if (cells < panels.size()) {
-            element.add(more, list);
+            structures.add(more);
+            element.add(list);
             element.onKey(key -> key.equals("Escape") && open && close());
+        }
+        if (!tabs.isEmpty()) {
+            tabs.forEach(group("Features")::add);
         }
     }
 
@@ -94,6 +95,12 @@ final class PickerView {
         more.flag("hidden", listed == 0).flag("data-chosen", chosen != null)
                 .attr("aria-expanded", open ? "true" : "false");
         list.flag("hidden", !open || listed == 0);
+    }
+
+    private El group(String name) {
+        El group = El.of("div", "picker-group").attr("role", "group").attr("aria-label", name);
+        element.add(group);
+        return group;
     }
 
     private static El button(String title, String subtitle) {

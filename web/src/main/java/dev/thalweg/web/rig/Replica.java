@@ -3,6 +3,7 @@ package dev.thalweg.web.rig;
 import dev.thalweg.container.AttachState;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
+import dev.thalweg.container.ReturnedItem;
 import dev.thalweg.container.internal.device.StoredContainer;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.internal.CanonicalJson;
@@ -25,30 +26,38 @@ final class Replica {
 
     private final String id;
     private final String name;
+    private final String user;
     private final Link link;
     private final Participants participants;
     private @Nullable Container container;
     /** Keeps the container in a store; null until the document exists at a service. */
     @Nullable
     StoredContainer stored;
+    /** The edits that have come back to it, and that are not dismissed, oldest first. */
+    List<Returned> returned = List.of();
     private List<BoundPanel<?>> boundPanels = List.of();
     private String digest = "";
     private boolean wasConnected;
     private int failedConnections;
 
+    /** @param what a description of the edit */
+    record Returned(Panel<?> panel, String what, ReturnedItem item) {}
+
     /**
      * @param id the value of {@code data-client}
-     * @param name the name of the client
+     * @param name the letter of the client
+     * @param visitor what follows that in the name of its user
      * @param names the names of all connections
      */
-    Replica(String id, String name, Link link, ClientNames names) {
+    Replica(String id, String name, String visitor, Link link, ClientNames names) {
         this.id = id;
         this.name = name;
+        this.user = name + visitor;
         this.link = link;
         this.participants = new Participants() {
             @Override
             public String self() {
-                return name;
+                return user;
             }
 
             @Override
@@ -64,6 +73,11 @@ final class Replica {
 
     String name() {
         return name;
+    }
+
+    /** Returns the name that tells it from the clients of other visitors. */
+    String user() {
+        return user;
     }
 
     Link link() {
@@ -94,6 +108,7 @@ final class Replica {
         Container old = container;
         container = null;
         stored = null;
+        returned = List.of();
         wasConnected = false;
         failedConnections = 0;
         boundPanels = List.of();
@@ -120,6 +135,25 @@ final class Replica {
             }
         }
         return null;
+    }
+
+    /** Returns the latest edit of a panel that has come back, or null. */
+    @Nullable
+    Returned returned(Panel<?> panel) {
+        Returned latest = null;
+        for (Returned each : returned) {
+            latest = each.panel() == panel ? each : latest;
+        }
+        return latest;
+    }
+
+    /** Dismisses the edits of a panel that have come back. */
+    void dismissReturned(Panel<?> panel) {
+        for (Returned each : returned) {
+            if (each.panel() == panel) {
+                each.item().dismiss();
+            }
+        }
     }
 
     /**

@@ -25,6 +25,7 @@ final class SequencerView {
         number.attr("class", "sn-number");
         El count = El.of("p", "sn", El.of("small", "").text("SN "), number);
         station = El.of("div", "station", El.of("h3", "").text("Sequencer"),
+                El.of("p", "station-task").text("It numbers each edit, and sends it to all clients in that order."),
                 El.of("div", "station-line", count, rate), where);
         El log = El.of("div", "log", list, empty, gaps).attr("role", "log").attr("aria-live", "polite")
                 .attr("aria-label", "Sequenced operations, newest first");

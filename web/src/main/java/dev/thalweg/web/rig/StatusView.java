@@ -26,7 +26,7 @@ final class StatusView {
     void show(DemoStatus now) {
         title.text(now.title());
         detail.text(now.detail().isEmpty() ? "" : " — " + now.detail());
-        trace.flag("hidden", !(now instanceof DemoStatus.Diverged));
+        trace.flag("hidden", !now.state().equals("diverged"));
     }
 
     private void download() {

@@ -19,11 +19,11 @@ final class ToolsView {
     private final El message = El.of("p", "note said").attr("role", "status").attr("aria-live", "polite");
     private final El element;
 
-    ToolsView(DemoModel model, FluidClientView stock) {
+    ToolsView(DemoModel model, FluidClientView stock, LateRemoval lateRemoval) {
         this.model = model;
         this.stock = stock;
-        lateRemoval = new LateRemoval(model);
-        late = El.button("B deletes offline what A edits", lateRemoval::start).attr("data-control", "late");
+        this.lateRemoval = lateRemoval;
+        late = El.button("Play a late removal", lateRemoval::start).attr("data-control", "late");
         redeliver = El.button("Re-deliver last op", model::redeliver).attr("data-control", "redeliver");
         summarize = El.button("Summarize", model.actions()::summarize).attr("data-control", "summarize");
         reload = El.button("Reload B from summary", model.actions()::reloadFromSummary).attr("data-control", "reload");

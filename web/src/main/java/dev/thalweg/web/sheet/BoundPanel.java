@@ -33,6 +33,8 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
     private final Set<String> edited = new HashSet<>();
     /* What has become of the last edit of a row, if it had no effect. */
     private final Map<String, String> notes = new HashMap<>();
+    /* The rows as this client's last edits of them have left them. */
+    private final Map<String, Row> own = new HashMap<>();
     /* The rows of the requests from before a reload. The client learns only when it connects whether they had arrived. */
     private final List<String> withheld = new ArrayList<>();
 
@@ -99,6 +101,11 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
                 // The user has edited the row again.
                 notes.remove(row.key());
             }
+            Row written = own.get(row.key());
+            if (note == null && written != null) {
+                String why = panel.overruled(written, row);
+                note = why.isEmpty() ? null : why;
+            }
             rows.add(note == null || row.pending() ? row
                     : new Row(row.key(), row.value(), row.delta(), false, row.look(), note, row.buttons()));
         }
@@ -108,6 +115,16 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
     /** Shows in the row of an operation why that had no effect. */
     public void note(JsonObject operation, String note) {
         notes.put(panel.rowOf(operation), note);
+    }
+
+    /** Forgets this client's edits, so that no row says that others have overruled them. */
+    public void forgetEdits() {
+        own.clear();
+    }
+
+    /** Whether it has pending requests, which a reload would not repeat. */
+    public boolean hasRequests() {
+        return panel.makesRequests() && container.pendingCount(object) > withheld.size();
     }
 
     /** Takes note of an operation that was pending before the client was reloaded. */
@@ -151,16 +168,18 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
     /** Releases what only this client can release. */
     public void releaseAll() {
         notes.clear();
+        forgetEdits();
         panel.releaseAll(object);
     }
 
     /** Resets the content. */
     public void reset() {
         edit(() -> panel.reset(object, participants.self()));
+        forgetEdits();
     }
 
-    /** Makes an edit, and remembers the rows whose values it changes. */
-    private void edit(Runnable edit) {
+    /** Makes an edit, and remembers the rows that it changes. */
+    public void edit(Runnable edit) {
         if (container.pendingCount(object) == 0) {
             edited.clear();
         }
@@ -168,8 +187,10 @@ public final class BoundPanel<C extends SharedObject<?, ?>> {
         edit.run();
         List<Row> after = rows();
         for (int i = 0; i < Math.min(before.size(), after.size()); i++) {
-            if (!before.get(i).value().equals(after.get(i).value())) {
-                edited.add(after.get(i).key());
+            Row row = after.get(i);
+            if (!before.get(i).value().equals(row.value()) || before.get(i).look() != row.look()) {
+                edited.add(row.key());
+                own.put(row.key(), row);
             }
         }
     }

@@ -98,6 +98,11 @@ final class CellPanel implements Panel<SharedCell> {
     }
 
     @Override
+    public String overruled(Row own, Row now) {
+        return Texts.overwritten(own, now);
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         return Texts.word(operation, "type").equals("setCell")
                 ? "set " + KEY + " = " + Texts.wrapped(operation)

@@ -18,7 +18,7 @@ final class ClaimsPanel implements Panel<SharedClaims> {
     private static final @Nullable String[] HOLDERS = {null, null, "Survey"};
     private static final String FREE = "free";
 
-    /** The results of each client's latest claims. */
+    /** The results of each client's latest claims, each with the holder that it is about. */
     private final PendingRequests.All<SharedClaims, String> trackers = new PendingRequests.All<>();
 
     @Override
@@ -57,7 +57,11 @@ final class ClaimsPanel implements Panel<SharedClaims> {
         for (String station : STATIONS) {
             String holder = Texts.format(holder(claims, station));
             boolean pending = claims.pending(station);
-            String note = pending ? filed(claims, station) : trackers.of(claims).note(station);
+            PendingRequests<String> results = trackers.of(claims);
+            if (!holder.equals(results.values().get(station))) {
+                results.finish(station, "");
+            }
+            String note = pending ? filed(claims, station) : results.note(station);
             RowButton move = holder.equals(participants.self())
                     ? new RowButton(Action.CLAIM, "Release", "Release " + station, !pending)
                     : holder.equals(FREE)
@@ -112,8 +116,12 @@ final class ClaimsPanel implements Panel<SharedClaims> {
     }
 
     @Override
-    public void reset(SharedClaims claims, String self) {
+    public void releaseAll(SharedClaims claims) {
         trackers.of(claims).clear();
+    }
+
+    @Override
+    public void reset(SharedClaims claims, String self) {
         for (int i = 0; i < STATIONS.length; i++) {
             String station = STATIONS[i];
             String holder = HOLDERS[i];
@@ -139,6 +147,7 @@ final class ClaimsPanel implements Panel<SharedClaims> {
             case ClaimOutcome.Unknown unknown -> "outcome unknown: " + unknown.reason();
         };
         trackers.of(claims).finish(station, note);
+        trackers.of(claims).values().put(station, Texts.format(holder(claims, station)));
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SharedDirectory: a subdirectory for each field book. In a race, one client deletes a book while the other writes to
+ * SharedDirectory: a subdirectory for each field book. In a race, one client writes to a book while the other deletes
  * it.
  */
 final class DirectoryPanel implements Panel<SharedDirectory> {
@@ -35,7 +35,7 @@ final class DirectoryPanel implements Panel<SharedDirectory> {
 
     @Override
     public String rule() {
-        return "The last sequenced write wins for each key; a deletion that has missed a write to its folder goes back to its author.";
+        return "The last write of a key wins; a deletion that has missed a write to its book goes back to its author.";
     }
 
     @Override
@@ -90,7 +90,7 @@ final class DirectoryPanel implements Panel<SharedDirectory> {
 
     @Override
     public String raceLabel() {
-        return "Race: delete against write";
+        return "Race: write against delete";
     }
 
     @Override
@@ -107,8 +107,8 @@ final class DirectoryPanel implements Panel<SharedDirectory> {
     @Override
     public void race(SharedDirectory directory, Race race, Side side, String self) {
         switch (side) {
-            case FIRST -> directory.deleteSubDirectory(race.key());
-            case SECOND -> add(directory, race.key(), race.base());
+            case FIRST -> add(directory, race.key(), race.base());
+            case SECOND -> directory.deleteSubDirectory(race.key());
         }
     }
 
@@ -123,8 +123,13 @@ final class DirectoryPanel implements Panel<SharedDirectory> {
     }
 
     @Override
-    public String rowOf(JsonObject operation) {
-        return Texts.word(operation, "subdirName");
+    public boolean returnsSecondEdit() {
+        return true;
+    }
+
+    @Override
+    public String overruled(Row own, Row now) {
+        return Texts.overwrittenOrRemoved(own, now);
     }
 
     @Override
@@ -136,7 +141,7 @@ final class DirectoryPanel implements Panel<SharedDirectory> {
             case "delete" -> "delete " + below + Texts.word(operation, "key");
             case "clear" -> "clear " + path;
             case "createSubDirectory" -> "create " + below + Texts.word(operation, "subdirName");
-            case "deleteSubDirectory" -> "delete folder " + below + Texts.word(operation, "subdirName");
+            case "deleteSubDirectory" -> "delete book " + below + Texts.word(operation, "subdirName");
             default -> "?";
         };
     }

@@ -93,6 +93,11 @@ final class MapPanel implements Panel<SharedMap> {
     }
 
     @Override
+    public String overruled(Row own, Row now) {
+        return Texts.overwritten(own, now);
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         return switch (Texts.word(operation, "type")) {
             case "set" -> "set " + Texts.word(operation, "key") + " = " + Texts.wrapped(operation);

@@ -149,6 +149,11 @@ final class MatrixPanel implements Panel<SharedMatrix> {
     }
 
     @Override
+    public String overruled(Row own, Row now) {
+        return Texts.overwrittenOrRemoved(own, now);
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         if (!operation.has("target")) {
             return "set row " + Texts.integer(operation, "row") + ", column " + Texts.integer(operation, "col") + " = "

@@ -122,6 +122,11 @@ final class OrMapPanel implements Panel<SharedOrMap> {
     }
 
     @Override
+    public String overruled(Row own, Row now) {
+        return Texts.addedAgain(own, now);
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         String key = Texts.word(operation, "key");
         return switch (Texts.word(operation, "type")) {

@@ -96,6 +96,11 @@ final class OrSetPanel implements Panel<SharedOrSet> {
     }
 
     @Override
+    public String overruled(Row own, Row now) {
+        return Texts.addedAgain(own, now);
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         return Texts.ofElement(operation);
     }

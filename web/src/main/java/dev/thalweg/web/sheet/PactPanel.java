@@ -135,8 +135,12 @@ final class PactPanel implements Panel<PactMap> {
     }
 
     @Override
-    public void reset(PactMap pacts, String self) {
+    public void releaseAll(PactMap pacts) {
         trackers.of(pacts).clear();
+    }
+
+    @Override
+    public void reset(PactMap pacts, String self) {
         for (int i = 0; i < ORDERS.length; i++) {
             if (!pacts.isPending(ORDERS[i]) && Texts.integer(pacts.get(ORDERS[i])) != VALUES[i]) {
                 propose(pacts, ORDERS[i], VALUES[i]);

@@ -63,9 +63,23 @@ public interface Panel<C extends SharedObject<?, ?>> {
     /** Performs one client's part of a race. */
     void race(C object, Race race, Side side, String self);
 
+    /** Whether the second edit of its race is a late one, which goes back to its author. */
+    default boolean returnsSecondEdit() {
+        return false;
+    }
+
     /**
-     * Releases what only this client can release, such as acquired items. Before a reset, it is called for every
-     * client.
+     * Returns why a row no longer shows the last edit of this client, or an empty text.
+     *
+     * @param own the row directly after that edit
+     */
+    default String overruled(Row own, Row now) {
+        return "";
+    }
+
+    /**
+     * Releases what only this client can release, such as acquired items, and forgets the results of its requests.
+     * Before a reset, it is called for every client.
      */
     default void releaseAll(C object) {}
 
@@ -79,7 +93,7 @@ public interface Panel<C extends SharedObject<?, ?>> {
     /** Describes an operation briefly for the op log. */
     String describe(JsonObject operation);
 
-    /** Returns the key of the row that says so if an operation is returned or not sent, or an empty text. */
+    /** Returns the key of the row that says so if an operation is not sent, or an empty text. */
     default String rowOf(JsonObject operation) {
         return Texts.word(operation, "key");
     }

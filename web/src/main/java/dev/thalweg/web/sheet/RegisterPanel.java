@@ -111,8 +111,12 @@ final class RegisterPanel implements Panel<ConsensusRegisterCollection> {
     }
 
     @Override
-    public void reset(ConsensusRegisterCollection registers, String self) {
+    public void releaseAll(ConsensusRegisterCollection registers) {
         trackers.of(registers).clear();
+    }
+
+    @Override
+    public void reset(ConsensusRegisterCollection registers, String self) {
         for (int i = 0; i < STONES.length; i++) {
             if (registers.versions(STONES[i]).size() != 1 || Texts.integer(registers.read(STONES[i])) != HEIGHTS[i]) {
                 write(registers, STONES[i], HEIGHTS[i]);

@@ -23,7 +23,7 @@ final class TextPanel implements Panel<SharedString> {
 
     @Override
     public String title() {
-        return "Ferry notice";
+        return "Shared text";
     }
 
     @Override

@@ -55,6 +55,25 @@ final class Texts {
         return operation.get("value") instanceof JsonObject value ? format(value.get("value")) : "?";
     }
 
+    /** Implements {@link Panel#overruled} for a value whose last write wins. */
+    static String overwritten(Row own, Row now) {
+        return own.value().equals(now.value()) ? "" : "replaced by a later write";
+    }
+
+    /** The same for a value that can be removed with its row. */
+    static String overwrittenOrRemoved(Row own, Row now) {
+        if (own.look() == Row.Look.GONE) {
+            return "";
+        }
+        return now.look() == Row.Look.GONE ? "removed by another client" : overwritten(own, now);
+    }
+
+    /** Implements {@link Panel#overruled} for a removal that does not affect additions which it has missed. */
+    static String addedAgain(Row own, Row now) {
+        boolean removed = own.look() == Row.Look.STRUCK || own.look() == Row.Look.GONE;
+        return removed && now.look() != Row.Look.GONE ? "back: added by another client" : "";
+    }
+
     /** Returns the exception for an action that a panel does not support. */
     static IllegalArgumentException unsupported(Panel<?> panel, Action action) {
         return new IllegalArgumentException("the panel " + panel.id() + " does not support " + action.hook());

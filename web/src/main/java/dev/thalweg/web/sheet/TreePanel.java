@@ -162,6 +162,16 @@ final class TreePanel implements Panel<SharedTree> {
     }
 
     @Override
+    public boolean returnsSecondEdit() {
+        return true;
+    }
+
+    @Override
+    public String overruled(Row own, Row now) {
+        return own.value().equals(now.value()) ? "" : "moved by another client";
+    }
+
+    @Override
     public void reset(SharedTree tree, String self) {
         tree.transaction(() -> {
             for (int i = 0; i < CARDS.size(); i++) {

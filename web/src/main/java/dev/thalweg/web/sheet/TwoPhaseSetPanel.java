@@ -112,6 +112,11 @@ final class TwoPhaseSetPanel implements Panel<SharedTwoPhaseSet> {
     }
 
     @Override
+    public String overruled(Row own, Row now) {
+        return own.look() != Row.Look.GONE && now.look() == Row.Look.GONE ? "another client’s removal wins" : "";
+    }
+
+    @Override
     public String describe(JsonObject operation) {
         return Texts.ofElement(operation);
     }

@@ -106,12 +106,13 @@ class DemoModelTest {
         assertThat(model.replicas())
                 .allMatch(replica -> replica.boundPanel(panel).rows().stream().anyMatch(Row::pending));
         clock.advance(1);
-        assertThat(model.status()).isEqualTo(new DemoStatus.Revising(2, 2));
+        assertThat(model.status()).isEqualTo(
+                panel.returnsSecondEdit() ? new DemoStatus.LinkCut(List.of("B"), 1) : new DemoStatus.Revising(2, 2));
         settle();
         assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
         assertThat(values(0, panel.id())).isEqualTo(values(1, panel.id()));
-        // Both clients also send an accept message for a pact.
-        assertThat(travelled).hasSize(panel.id().equals("pact-map") ? 12 : 6);
+        // Both clients also send an accept message for a pact. A late edit is never sent.
+        assertThat(travelled).hasSize(panel.id().equals("pact-map") ? 12 : panel.returnsSecondEdit() ? 2 : 6);
     }
 
     @ParameterizedTest
@@ -128,6 +129,11 @@ class DemoModelTest {
         settle();
         assertThat(values(0, panel.id())).isEqualTo(before);
         assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
+        for (Replica replica : model.replicas()) {
+            assertThat(replica.returned).isEmpty();
+            assertThat(replica.boundPanel(panel).rows()).extracting(Row::note)
+                    .noneMatch(note -> note.matches("(lost|rejected|replaced|back|another|got).*"));
+        }
     }
 
     @Test
@@ -332,10 +338,38 @@ class DemoModelTest {
             late.start();
             settle();
             assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
-            Row row = row(model.replicas().get(1), "upper-reach");
-            assertThat(row.value()).isEqualTo(soundings);
-            assertThat(row.note()).startsWith("returned: Another user");
+            assertThat(late.step()).isEqualTo(3);
+            Replica b = model.replicas().get(1);
+            assertThat(row(b, "upper-reach").value()).isEqualTo(soundings);
+            assertThat(b.returned).singleElement()
+                    .satisfies(returned -> assertThat(returned.item().code()).isEqualTo("late-removal"));
         }
+    }
+
+    @Test
+    void lateRemovalStopsIfTheVisitorRestoresTheLink() {
+        settle();
+        LateRemoval late = new LateRemoval(model);
+        late.start();
+        clock.advance(1_000);
+        assertThat(late.step()).isEqualTo(1);
+        model.toggleLink(model.replicas().get(1));
+        settle();
+        assertThat(late.step()).isZero();
+        assertThat(model.message()).contains("has stopped");
+        assertThat(late.canStart()).isTrue();
+    }
+
+    @Test
+    void aWriterLearnsThatAnEarlierDeletionHasTakenItsValue() {
+        settle();
+        pick("directory");
+        Replica b = model.replicas().get(1);
+        model.act(model.replicas().get(0), "estuary", Action.DELETE);
+        model.act(b, "estuary", Action.INCREMENT);
+        settle();
+        assertThat(row(b, "estuary").value()).isEqualTo("no book");
+        assertThat(row(b, "estuary").note()).isEqualTo("removed by another client");
     }
 
     @Test
@@ -470,7 +504,7 @@ class DemoModelTest {
                 assertThat(request.url()).isEqualTo(address + "/api/demo/token");
                 outcome.succeeded(new Http.Response(200, "{\"tenantId\":\"tinylicious\",\"token\":\"t\"}", 0));
             });
-            DemoModel made = new DemoModel(options, platform, new DemoModel.Listener() {
+            DemoModel made = new DemoModel(options, "", platform, new DemoModel.Listener() {
                 @Override
                 public void changed() {}
 
