@@ -305,6 +305,27 @@ public final class SqlJournal implements BlockingJournal {
     }
 
     @Override
+    public long bytes(List<String> streams) throws IOException {
+        return inTransaction(open -> {
+            long bytes = 0;
+            for (int from = 0; from < streams.size(); from += NAMES_PER_QUERY) {
+                List<String> some = streams.subList(from, Math.min(streams.size(), from + NAMES_PER_QUERY));
+                try (PreparedStatement select = open.prepareStatement("SELECT sum(coalesce(length(snapshot), 0)"
+                        + " + (SELECT coalesce(sum(length(bytes)), 0) FROM thalweg_record WHERE stream = id))"
+                        + " FROM thalweg_stream WHERE name IN (?" + ", ?".repeat(some.size() - 1) + ")")) {
+                    for (int i = 0; i < some.size(); i++) {
+                        select.setString(i + 1, some.get(i));
+                    }
+                    try (ResultSet sum = select.executeQuery()) {
+                        bytes += sum.next() ? sum.getLong(1) : 0;
+                    }
+                }
+            }
+            return bytes;
+        });
+    }
+
+    @Override
     public @Nullable JournalEntry snapshot(String stream) throws IOException {
         return this.<@Nullable JournalEntry>reading(open -> {
             try (PreparedStatement select = open.prepareStatement("SELECT snapshot_version, snapshot_sum, snapshot"

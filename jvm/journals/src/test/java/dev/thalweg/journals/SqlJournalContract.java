@@ -3,6 +3,7 @@ package dev.thalweg.journals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.BlockingJournal.Written;
 import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.jvm.journal.QueuedJournal;
@@ -14,10 +15,13 @@ import dev.thalweg.testkit.replication.ReplicaLogSimulation;
 import dev.thalweg.testkit.replication.SynchronousJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +70,22 @@ abstract class SqlJournalContract {
 
     static JournalWrite append(String stream, int expected, String record) {
         return new JournalWrite.Append(stream, expected, List.of(Utf8.encode(record)));
+    }
+
+    @Test
+    void addsUpTheSameBytesAsAJournalThatReadsThem() throws IOException {
+        try (SqlJournal journal = open()) {
+            journal.write(List.of(new JournalWrite.Append("a", 0, Collections.nCopies(300, new byte[10])),
+                    new JournalWrite.Save("a", 1, new byte[7]), new JournalWrite.Truncate("a", 1),
+                    new JournalWrite.Append("b", 0, List.of(new byte[3])),
+                    new JournalWrite.Append("other", 0, List.of(new byte[5]))));
+            BlockingJournal reading = (BlockingJournal) Proxy.newProxyInstance(getClass().getClassLoader(),
+                    new Class<?>[] {BlockingJournal.class}, (proxy, method, arguments) -> method.isDefault()
+                            ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                            : method.invoke(journal, arguments));
+            List<String> streams = List.of("a", "b", "missing");
+            assertThat(List.of(journal.bytes(streams), reading.bytes(streams))).containsOnly(3000L);
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.thalweg.jvm.journal;
 
 import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.JournalEntry;
+import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.StreamExtent;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -71,6 +72,23 @@ public interface BlockingJournal extends AutoCloseable {
             extents.add(extent(stream));
         }
         return extents;
+    }
+
+    /** Returns the approximate size of the records and snapshots of some streams. By default, it reads all of them. */
+    default long bytes(List<String> streams) throws IOException {
+        long bytes = 0;
+        for (String stream : streams) {
+            bytes += length(snapshot(stream));
+            for (List<JournalEntry> page = read(stream, 0, JournalLimits.MAX_RECORDS); !page.isEmpty();) {
+                bytes += page.stream().mapToLong(BlockingJournal::length).sum();
+                page = read(stream, page.getLast().version(), JournalLimits.MAX_RECORDS);
+            }
+        }
+        return bytes;
+    }
+
+    private static int length(@Nullable JournalEntry entry) {
+        return entry instanceof JournalEntry.Intact intact ? intact.bytes().length : 0;
     }
 
     /** See {@link dev.thalweg.replication.Journal#snapshot}. */

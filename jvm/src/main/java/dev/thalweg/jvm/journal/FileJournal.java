@@ -534,6 +534,12 @@ public final class FileJournal implements BlockingJournal {
                 .takeWhile(name -> name.startsWith(prefix)).limit(limit).toList();
     }
 
+    @Override
+    public long bytes(List<String> names) throws IOException {
+        requireWhole();
+        return names.stream().map(streams::get).mapToLong(index -> index == null ? 0 : index.bytes()).sum();
+    }
+
     private void requireWhole() throws IOException {
         if (broken != null) {
             throw broken;

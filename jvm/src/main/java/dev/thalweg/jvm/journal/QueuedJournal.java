@@ -153,6 +153,12 @@ public final class QueuedJournal implements Journal, AutoCloseable {
         submit(new Job.Read(null, new Query<>(() -> journal.streams(prefix, after, limit), false, outcome)));
     }
 
+    /** Returns the approximate size of the records and snapshots of some streams. Other calls wait meanwhile. */
+    public void bytes(List<String> streams, Outcome<Long> outcome) {
+        List<String> names = streams.stream().map(JournalLimits::name).toList();
+        submit(new Job.Read(null, new Query<>(() -> journal.bytes(names), false, outcome)));
+    }
+
     /** Completes all earlier calls and closes the journal. Later calls fail. */
     @Override
     public void close() {

@@ -77,6 +77,11 @@ final class StreamIndex {
         return sizes[first + version - truncated - 1];
     }
 
+    /** Returns the size of the entries of the records and the snapshot. */
+    long bytes() {
+        return snapshotSize + Arrays.stream(sizes, first, first + count).asLongStream().sum();
+    }
+
     /**
      * Removes the records up to a version.
      *

@@ -70,6 +70,11 @@ record WatchedJournal(BlockingJournal journal, WriteHealth health) implements Bl
     }
 
     @Override
+    public long bytes(List<String> streams) throws IOException {
+        return journal.bytes(streams);
+    }
+
+    @Override
     public void close() throws IOException {
         journal.close();
     }
