@@ -21,7 +21,8 @@ public final class AccountTables {
             "account_webhook_delivery", "account_webhook_service", "account_webhook_document", "account_secret",
             "account_document", "account_document_member", "account_document_invitation", "account_revision",
             "account_revocation", "account_webhook_details", "account_webhook_local_first",
-            "account_invitation_issuer", "account_lock", "account_provider");
+            "account_invitation_issuer", "account_lock", "account_provider", "account_webhook_attempt",
+            "account_webhook_repetition");
 
     private static final int BATCH = 1000;
 
@@ -46,6 +47,20 @@ public final class AccountTables {
     /** Returns whether a database has the tables, as far as the release that used it had them. */
     public static boolean exist(Connection connection) throws SQLException {
         return exists(connection, ALL.get(0));
+    }
+
+    /** Returns whether the accounts have or had a tenant. Those of the configuration have rows without keys. */
+    public static boolean hadTenant(Connection connection, String id) throws SQLException {
+        if (!exists(connection, "account_tenant")) {
+            return false;
+        }
+        try (PreparedStatement select = connection
+                .prepareStatement("SELECT 1 FROM account_tenant WHERE id = ? AND first_key <> ''")) {
+            select.setString(1, id);
+            try (ResultSet row = select.executeQuery()) {
+                return row.next();
+            }
+        }
     }
 
     /** Returns the number of rows of a table, or 0 if it does not exist. */

@@ -65,7 +65,7 @@ final class Dispatcher {
     private void send(Delivery delivery, long now) throws SQLException {
         Webhook webhook = store.webhook(delivery.webhookId());
         if (webhook == null || webhook.disabled() != null) {
-            store.failed(delivery, 0, "The webhook was switched off", now, 0);
+            store.giveUp(delivery, now);
             return;
         }
         long seconds = now / 1000;
@@ -76,37 +76,46 @@ final class Dispatcher {
         var _ = sender.send(URI.create(webhook.url()), headers, delivery.payload(), delivery.attempts() - 1)
                 .thenAccept(result -> {
                     try {
-                        thread.execute(() -> complete(webhook, delivery, result));
+                        thread.execute(() -> complete(webhook, delivery, now, result));
                     } catch (RejectedExecutionException e) {
                         // The service has stopped. The event is sent again.
                     }
                 });
     }
 
-    private void complete(Webhook webhook, Delivery delivery, Sender.Result result) {
+    private void complete(Webhook webhook, Delivery delivery, long started, Sender.Result result) {
         sending.computeIfPresent(webhook.id(), (id, count) -> count == 1 ? null : count - 1);
         metrics.delivered(result.error() == null);
         try {
             long now = clock.getAsLong();
+            Attempt attempt = new Attempt(delivery.eventId(), delivery.attempts(), started, webhook.url(),
+                    result.status(), result.error());
             if (result.error() == null) {
-                store.succeeded(delivery, result.status(), now);
+                store.succeeded(delivery, attempt, now);
             } else {
-                long next = now + Math.max(delay(delivery.attempts(), RandomGenerator.getDefault().nextDouble()),
-                        result.retrySeconds() * 1000);
-                boolean last = next > delivery.created() + options.retryTime().toMillis();
-                store.failed(delivery, result.status(), result.error(), now, last ? 0 : next);
-                long failing = webhook.failing() == 0 ? now : webhook.failing();
-                if (result.status() == GONE) {
-                    store.disable(webhook.id(), "The receiver responded 410 (Gone)", now);
-                } else if (now - failing >= options.disableTime().toMillis()) {
-                    store.disable(webhook.id(), "Every delivery has failed since " + Instant.ofEpochMilli(failing)
-                            + ". " + result.error(), now);
-                }
+                failed(delivery, attempt, result.retrySeconds(), now);
             }
             run();
         } catch (SQLException e) {
             // The delivery is claimed again later.
             LOG.log(System.Logger.Level.WARNING, "The result of a webhook cannot be stored: {0}", e.getMessage());
+        }
+    }
+
+    private void failed(Delivery delivery, Attempt attempt, long retrySeconds, long now) throws SQLException {
+        WebhookStore.Start start = store.start(delivery);
+        long next = now + Math.max(retrySeconds * 1000,
+                delay(attempt.number() - start.attempts(), RandomGenerator.getDefault().nextDouble()));
+        boolean last = next > start.time() + options.retryTime().toMillis();
+        long failing = store.failed(delivery, attempt, now, last ? 0 : next);
+        if (failing == 0) {
+            return;
+        }
+        if (attempt.status() == GONE) {
+            store.disable(delivery.webhookId(), "The receiver responded 410 (Gone)", now);
+        } else if (now - failing >= options.disableTime().toMillis()) {
+            store.disable(delivery.webhookId(), "Every delivery has failed since " + Instant.ofEpochMilli(failing)
+                    + ". " + attempt.error(), now);
         }
     }
 

@@ -18,6 +18,7 @@ import dev.thalweg.service.internal.accounts.TenantEndpoint;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -123,14 +124,22 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
                 .build();
     }
 
-    private static JsonObject json(Delivery delivery) {
+    private static JsonObject json(Delivery delivery, List<Attempt> attempts) {
         return JsonObject.builder().put("id", delivery.eventId()).put("type", delivery.type())
                 .put("state", delivery.state()).put("created", delivery.created()).put("attempts", delivery.attempts())
                 .putIfPresent("nextAttempt",
                         delivery.nextAttempt() == 0 ? null : JsonValue.of((double) delivery.nextAttempt()))
                 .putIfPresent("finished", delivery.finished() == 0 ? null : JsonValue.of((double) delivery.finished()))
                 .putIfPresent("status", delivery.status() == 0 ? null : JsonValue.of(delivery.status()))
-                .putIfPresent("error", delivery.error()).put("payload", delivery.payload()).build();
+                .putIfPresent("error", delivery.error()).put("payload", delivery.payload())
+                .put("history", new JsonArray(attempts.stream().map(WebhookRoutes::json).toList())).build();
+    }
+
+    private static JsonValue json(Attempt attempt) {
+        return JsonObject.builder().put("number", attempt.number()).put("started", attempt.started())
+                .put("url", attempt.url())
+                .putIfPresent("status", attempt.status() == 0 ? null : JsonValue.of(attempt.status()))
+                .putIfPresent("error", attempt.error()).build();
     }
 
     private static Set<EventType> events(JsonObject body, Set<EventType> absent) throws ProtocolException {
@@ -182,7 +191,7 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
                 now, 0, 0, null);
         store.add(delivery);
         changed.run();
-        return Response.json(202, json(delivery));
+        return Response.json(202, json(delivery, List.of()));
     }
 
     private Response deliveries(Request request, Webhook webhook) throws ProtocolException, SQLException {
@@ -194,8 +203,12 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
         }
         List<Delivery> found = store.deliveries(webhook.id(), Long.parseLong(before), request.query().get("after"),
                 state.equals("true"), MAX_DELIVERIES + 1);
-        JsonObject.Builder body = JsonObject.builder().put("deliveries",
-                new JsonArray(found.stream().limit(MAX_DELIVERIES).<JsonValue>map(WebhookRoutes::json).toList()));
+        Map<String, List<Attempt>> attempts = store.attempts(webhook.id(),
+                found.stream().map(Delivery::eventId).toList());
+        JsonObject.Builder body = JsonObject.builder().put("deliveries", new JsonArray(found.stream()
+                .limit(MAX_DELIVERIES)
+                .<JsonValue>map(delivery -> json(delivery, attempts.getOrDefault(delivery.eventId(), List.of())))
+                .toList()));
         if (found.size() > MAX_DELIVERIES) {
             Delivery last = found.get(MAX_DELIVERIES - 1);
             body.put("next", JsonObject.builder().put("before", last.created()).put("after", last.eventId()).build());

@@ -8,8 +8,11 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Webhooks and their deliveries in SQLite or PostgreSQL. Thread-safe. Blocks. */
@@ -23,6 +26,8 @@ final class WebhookStore {
             + " JOIN account_tenant t ON t.id = w.tenant_id WHERE " + EXISTS;
     private static final String DELIVERY = "webhook_id, event_id, type, payload, created, attempts, next_attempt,"
             + " finished, status, error";
+    private static final String OF_DELIVERY = " WHERE webhook_id = ? AND event_id = ?";
+    private static final String SWITCHED_OFF = "The webhook was switched off";
 
     private final Database database;
 
@@ -44,6 +49,11 @@ final class WebhookStore {
     private static Delivery delivery(ResultSet row) throws SQLException {
         return new Delivery(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getLong(5),
                 row.getInt(6), row.getLong(7), row.getLong(8), row.getInt(9), row.getString(10));
+    }
+
+    private static Attempt attempt(ResultSet row) throws SQLException {
+        return new Attempt(row.getString(1), row.getInt(2), row.getLong(3), row.getString(4), row.getInt(5),
+                row.getString(6));
     }
 
     private static String labels(Set<EventType> events) {
@@ -90,12 +100,15 @@ final class WebhookStore {
                 details.localFirst() ? 1 : 0, details.users() ? 1 : 0, id);
     }
 
-    /** Changes the URL and events, and switches the webhook on or, with a reason, off. */
+    /**
+     * Changes the URL and events, and switches the webhook on or, with a reason, off. It stops failing if it gets another
+     * URL or was off before.
+     */
     void change(String id, String url, Set<EventType> events, Webhook.Details details, @Nullable String disabled)
             throws SQLException {
-        database.write(
-                work -> work.update("UPDATE account_webhook SET url = ?, events = ?, disabled = ?, failing = NULL"
-                        + " WHERE id = ?", url, labels(events), disabled, id) + set(work, id, details));
+        database.write(work -> work.update("UPDATE account_webhook SET failing = CASE WHEN url = ?"
+                + (disabled == null ? " AND disabled IS NULL" : "") + " THEN failing END, url = ?, events = ?,"
+                + " disabled = ? WHERE id = ?", url, url, labels(events), disabled, id) + set(work, id, details));
     }
 
     /** Replaces the secret, which remains valid for some time. */
@@ -142,11 +155,44 @@ final class WebhookStore {
                 + " ORDER BY created DESC, event_id LIMIT ?", webhookId, before, before, after, limit));
     }
 
+    /** Returns the attempts of some deliveries by the ids of their events, the earliest first. */
+    Map<String, List<Attempt>> attempts(String webhookId, List<String> eventIds) throws SQLException {
+        if (eventIds.isEmpty()) {
+            return Map.of();
+        }
+        return database.run(work -> work.list(WebhookStore::attempt, "SELECT event_id, number, started, url, status,"
+                + " error FROM account_webhook_attempt WHERE webhook_id = ? AND event_id IN (?"
+                + ", ?".repeat(eventIds.size() - 1) + ") ORDER BY started, number",
+                Stream.concat(Stream.of(webhookId), eventIds.stream()).toArray())).stream()
+                .collect(Collectors.groupingBy(Attempt::eventId));
+    }
+
     /** Sends a delivery again, however often it was sent before. Returns false if it does not exist. */
     boolean repeat(String webhookId, String eventId, long now) throws SQLException {
-        return database.run(work -> work.update("UPDATE account_webhook_delivery SET created = ?, next_attempt = ?,"
-                + " attempts = 0, finished = NULL WHERE webhook_id = ? AND event_id = ?", now, now, webhookId,
-                eventId)) > 0;
+        return database.write(work -> work.update("UPDATE account_webhook_delivery SET next_attempt = ?,"
+                + " finished = NULL" + OF_DELIVERY, now, webhookId, eventId)
+                + work.update("INSERT INTO account_webhook_repetition (webhook_id, event_id, requested, attempts)"
+                        + " SELECT webhook_id, event_id, ?, attempts FROM account_webhook_delivery" + OF_DELIVERY
+                        + " ON CONFLICT (webhook_id, event_id) DO UPDATE SET requested = excluded.requested,"
+                        + " attempts = excluded.attempts", now, webhookId, eventId)) > 0;
+    }
+
+    /**
+     * When a delivery was added, or last requested again.
+     *
+     * @param attempts how often it was sent before
+     */
+    record Start(long time, int attempts) {}
+
+    Start start(Delivery delivery) throws SQLException {
+        return database.run(work -> start(work, delivery));
+    }
+
+    private static Start start(Transaction work, Delivery delivery) throws SQLException {
+        Start repeated = work.first(row -> new Start(row.getLong(1), row.getInt(2)), "SELECT requested, attempts"
+                + " FROM account_webhook_repetition" + OF_DELIVERY, delivery.webhookId(), delivery.eventId());
+        // For 0.1.0: it repeats a delivery by moving its creation, and counts its attempts anew.
+        return repeated == null || repeated.time() < delivery.created() ? new Start(delivery.created(), 0) : repeated;
     }
 
     /** Returns the number of deliveries that are neither complete nor failed. */
@@ -181,27 +227,57 @@ final class WebhookStore {
                 values));
     }
 
-    /** Records a successful attempt. */
-    void succeeded(Delivery delivery, int status, long now) throws SQLException {
-        database.write(work -> work.update("UPDATE account_webhook_delivery SET next_attempt = NULL, finished = ?,"
-                + " status = ?, error = NULL WHERE webhook_id = ? AND event_id = ?", now, status, delivery.webhookId(),
-                delivery.eventId())
-                + work.update("UPDATE account_webhook SET failing = NULL WHERE id = ? AND failing IS NOT NULL",
-                        delivery.webhookId()));
+    /* Also locks the delivery, so that no request to repeat it comes between this and what follows. */
+    private static void add(Transaction work, Delivery claimed, Attempt attempt) throws SQLException {
+        if (work.update("UPDATE account_webhook_delivery SET attempts = attempts" + OF_DELIVERY, claimed.webhookId(),
+                claimed.eventId()) > 0) {
+            work.update("INSERT INTO account_webhook_attempt (webhook_id, event_id, number, started, url, status,"
+                    + " error) VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING", claimed.webhookId(),
+                    claimed.eventId(), attempt.number(), attempt.started(), attempt.url(), attempt.status(),
+                    attempt.error());
+        }
+    }
+
+    /** Records a successful attempt. It completes the delivery, unless that was requested again meanwhile. */
+    void succeeded(Delivery claimed, Attempt attempt, long now) throws SQLException {
+        database.write(work -> {
+            add(work, claimed, attempt);
+            if (start(work, claimed).attempts() < attempt.number()) {
+                work.update("UPDATE account_webhook_delivery SET next_attempt = NULL, finished = ?, status = ?,"
+                        + " error = NULL" + OF_DELIVERY, now, attempt.status(), claimed.webhookId(), claimed.eventId());
+            }
+            return work.update("UPDATE account_webhook SET failing = NULL WHERE id = ? AND url = ?"
+                    + " AND failing IS NOT NULL", claimed.webhookId(), attempt.url());
+        });
     }
 
     /**
-     * Records a failed attempt.
+     * Records a failed attempt. That is all if the delivery was completed, given up, claimed or requested again meanwhile.
      *
-     * @param status of the response, or 0
      * @param next time of the next attempt, or 0 for none
+     * @return since when the webhook is failing; 0 in that case, or if it has another URL by now
      */
-    void failed(Delivery delivery, int status, String error, long now, long next) throws SQLException {
-        database.write(work -> work.update("UPDATE account_webhook_delivery SET next_attempt = ?, finished = ?,"
-                + " status = ?, error = ? WHERE webhook_id = ? AND event_id = ?", next == 0 ? null : next,
-                next == 0 ? now : null, status == 0 ? null : status, error, delivery.webhookId(), delivery.eventId())
-                + work.update("UPDATE account_webhook SET failing = ? WHERE id = ? AND failing IS NULL", now,
-                        delivery.webhookId()));
+    long failed(Delivery claimed, Attempt attempt, long now, long next) throws SQLException {
+        return database.write(work -> {
+            add(work, claimed, attempt);
+            if (work.update("UPDATE account_webhook_delivery SET next_attempt = ?, finished = ?, status = ?, error = ?"
+                    + OF_DELIVERY + " AND attempts = ? AND next_attempt = ?", next == 0 ? null : next,
+                    next == 0 ? now : null, attempt.status() == 0 ? null : attempt.status(), attempt.error(),
+                    claimed.webhookId(), claimed.eventId(), claimed.attempts(), claimed.nextAttempt()) == 0) {
+                return 0L;
+            }
+            return Objects.requireNonNullElse(work.first(row -> row.getLong(1), "UPDATE account_webhook"
+                    + " SET failing = COALESCE(failing, ?) WHERE id = ? AND url = ? RETURNING failing", now,
+                    claimed.webhookId(), attempt.url()), 0L);
+        });
+    }
+
+    /** Gives up a delivery that was claimed but not sent, because its webhook is off. It keeps its last result. */
+    void giveUp(Delivery claimed, long now) throws SQLException {
+        database.run(work -> work.update("UPDATE account_webhook_delivery SET attempts = attempts - 1,"
+                + " next_attempt = NULL, finished = ?, error = COALESCE(error, ?)" + OF_DELIVERY
+                + " AND attempts = ? AND next_attempt = ?", now, SWITCHED_OFF, claimed.webhookId(), claimed.eventId(),
+                claimed.attempts(), claimed.nextAttempt()));
     }
 
     /** Switches a webhook off, and gives up its waiting deliveries. */
@@ -209,7 +285,7 @@ final class WebhookStore {
         database.write(work -> work.update("UPDATE account_webhook SET disabled = ? WHERE id = ?", reason, id)
                 + work.update("UPDATE account_webhook_delivery SET next_attempt = NULL, finished = ?,"
                         + " error = COALESCE(error, ?) WHERE webhook_id = ? AND next_attempt IS NOT NULL", now,
-                        "The webhook was switched off", id));
+                        SWITCHED_OFF, id));
     }
 
     /** Removes deliveries that were completed or failed before, and webhooks of deleted tenants. */

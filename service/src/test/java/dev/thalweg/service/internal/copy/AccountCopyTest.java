@@ -91,7 +91,8 @@ class AccountCopyTest {
                 tables.add(table.getString("TABLE_NAME"));
             }
         }
-        tables.removeAll(List.of("account_history", "account_addition_history", "account_node", "account_console"));
+        tables.removeAll(List.of("account_history", "account_addition_history", "account_node", "account_console",
+                "account_address"));
         assertThat(tables).containsExactlyInAnyOrderElementsOf(AccountTables.ALL);
     }
 }

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -24,6 +25,8 @@ final class Receiver implements AutoCloseable {
     private final HttpServer server;
     private final String scheme;
     volatile int status = 204;
+    /** Requests get their response when this is complete. */
+    volatile CompletableFuture<?> held = CompletableFuture.completedFuture(null);
 
     /** A request. */
     record Call(String id, String timestamp, String signature, String body) {
@@ -73,6 +76,7 @@ final class Receiver implements AutoCloseable {
                 calls.add(new Call(headers.getFirst("webhook-id"), headers.getFirst("webhook-timestamp"),
                         headers.getFirst("webhook-signature"),
                         new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+                held.join();
                 // Never followed.
                 exchange.getResponseHeaders().set("location", "/moved");
                 exchange.sendResponseHeaders(status, -1);
@@ -101,6 +105,7 @@ final class Receiver implements AutoCloseable {
 
     @Override
     public void close() {
+        held.cancel(false);
         server.stop(0);
         threads.shutdown();
     }

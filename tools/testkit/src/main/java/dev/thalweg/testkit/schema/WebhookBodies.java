@@ -42,7 +42,8 @@ final class WebhookBodies {
                     required("enabled", BOOLEAN, "Whether events are sent."),
                     optional("reason", TEXT, "Why it is switched off."),
                     required("created", INTEGER, "Milliseconds since 1970."),
-                    optional("failingSince", INTEGER, "When the first attempt failed since the last that succeeded."),
+                    optional("failingSince", INTEGER,
+                            "When the first attempt failed since the last that succeeded, a change of the URL, or a switch from off to on."),
                     optional("secret", TEXT, "Only in the response to its creation."))),
             new Definition("Webhooks", "The webhooks of a tenant.", object(
                     required("webhooks", ref("Webhook").list(), ""))),
@@ -63,7 +64,14 @@ final class WebhookBodies {
                     optional("finished", INTEGER, "When it was delivered or has failed."),
                     optional("status", INTEGER, "That of the last response."),
                     optional("error", TEXT, "Why the last attempt failed."),
-                    required("payload", TEXT, "The body of the request."))),
+                    required("payload", TEXT, "The body of the request."),
+                    required("history", ref("DeliveryAttempt").list(),
+                            "The attempts whose results are stored, the earliest first."))),
+            new Definition("DeliveryAttempt", "One request for a delivery.", object(
+                    required("number", INTEGER, "From 1."), required("started", INTEGER, "Milliseconds since 1970."),
+                    required("url", TEXT, "That of the webhook at that time."),
+                    optional("status", INTEGER, "Missing without a response."),
+                    optional("error", TEXT, "Missing if the event was accepted."))),
             new Definition("Deliveries", "The latest deliveries, the newest first.", object(
                     required("deliveries", ref("Delivery").list(), ""),
                     optional("next", object(required("before", INTEGER, ""), required("after", TEXT, "")),
