@@ -1,6 +1,7 @@
 package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.embedded.internal.BucketSettings;
+import dev.thalweg.embedded.internal.DataFolder;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.Shutdown;
@@ -10,6 +11,7 @@ import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.auth.Tenants;
 import dev.thalweg.server.internal.cli.ServiceOptions;
 import dev.thalweg.server.internal.http.EventLoops;
 import dev.thalweg.server.storage.StoreException;
@@ -18,6 +20,7 @@ import dev.thalweg.service.internal.accounts.AccountOptions;
 import dev.thalweg.service.internal.accounts.Accounts;
 import dev.thalweg.service.internal.cluster.ClusterSettings;
 import dev.thalweg.service.internal.cluster.ServiceCluster;
+import dev.thalweg.service.internal.copy.AccountTables;
 import dev.thalweg.service.internal.levee.Levee;
 import dev.thalweg.service.internal.levee.LeveeAccounts;
 import dev.thalweg.service.internal.operations.IdleMemory;
@@ -32,6 +35,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -230,6 +234,9 @@ public final class ServiceCommand {
                     : ServiceParts.on(storage, shutdown, settings.limits(), cluster.enabled(), console::read);
             parts.collectAfter(unreferenced);
             parts.storeAttachments(attachments);
+            if (storage != null) {
+                settings = withoutReplacedTenant(settings, storage);
+            }
             settings = Levee.addTo(settings);
             if (storage != null && users != null) {
                 settings = withAccounts(settings, storage, users, hooks, metrics, shutdown);
@@ -257,6 +264,23 @@ public final class ServiceCommand {
             shutdown.run();
             return 1;
         }
+    }
+
+    /* The public key would open the documents of that tenant. They also remain stored without accounts and console. */
+    private ServerSettings withoutReplacedTenant(ServerSettings settings, Storage storage) throws SQLException {
+        if (options.hasTenants() || options.keys().isEmpty()
+                || !storage.shared() && !Files.exists(options.folder().resolve(DataFolder.ACCOUNTS))) {
+            return settings;
+        }
+        try (Connection connection = storage.tables().getConnection()) {
+            if (!AccountTables.hadTenant(connection, Tenants.DEVELOPMENT_TENANT)) {
+                return settings;
+            }
+        }
+        options.withoutDevelopmentTenant();
+        operations.tell("The accounts have or had a tenant '" + Tenants.DEVELOPMENT_TENANT + "', so this service does"
+                + " not serve the development tenant, whose key is public.");
+        return settings.withOptions(settings.options().withTenants(Tenants.withKeys(options.keys())));
     }
 
     private ServerSettings withAccounts(ServerSettings settings, Storage storage, AccountOptions users,
