@@ -1448,7 +1448,7 @@ export interface PasswordReset {
   password: string;
 }
 
-/** A code that resets a password. */
+/** A one-time code. */
 export interface CheckedCode {
   code: string;
 }
@@ -1477,6 +1477,19 @@ export interface Sessions {
 /** An invitation to accept. */
 export interface UsedInvitation {
   invitation: string;
+}
+
+/** What an invitation grants. */
+export interface InvitedRole {
+  tenant: {
+    id: string;
+    name: string;
+  };
+  role: Role;
+  /** Missing for the whole tenant. */
+  document?: string;
+  /** Milliseconds since 1970. */
+  expires: number;
 }
 
 /** All users. */
@@ -1558,6 +1571,8 @@ export interface Members {
     role: Role;
     /** Only for admins and owners. */
     email?: string;
+    /** True if the account is locked. Only for admins and owners. */
+    locked?: boolean;
   }[];
 }
 
@@ -1569,6 +1584,8 @@ export interface Guests {
     role: Role;
     /** Only for admins and owners. */
     email?: string;
+    /** True if the account is locked. Only for admins and owners. */
+    locked?: boolean;
     document: string;
   }[];
   /** False if there are more. */
@@ -1620,6 +1637,8 @@ export interface DocumentMembers {
     role: Role;
     /** Only for admins and owners. */
     email?: string;
+    /** True if the account is locked. Only for admins and owners. */
+    locked?: boolean;
   }[];
   /** Those that are still valid. */
   invitations: Invitation[];
@@ -1739,7 +1758,7 @@ export interface Webhook {
   reason?: string;
   /** Milliseconds since 1970. */
   created: number;
-  /** When the first attempt failed since the last that succeeded. */
+  /** When the first attempt failed since the last that succeeded, a change of the URL, or a switch from off to on. */
   failingSince?: number;
   /** Only in the response to its creation. */
   secret?: string;
@@ -1801,6 +1820,22 @@ export interface Delivery {
   error?: string;
   /** The body of the request. */
   payload: string;
+  /** The attempts whose results are stored, the earliest first. */
+  history: DeliveryAttempt[];
+}
+
+/** One request for a delivery. */
+export interface DeliveryAttempt {
+  /** From 1. */
+  number: number;
+  /** Milliseconds since 1970. */
+  started: number;
+  /** That of the webhook at that time. */
+  url: string;
+  /** Missing without a response. */
+  status?: number;
+  /** Missing if the event was accepted. */
+  error?: string;
 }
 
 /** The latest deliveries, the newest first. */
@@ -1820,7 +1855,7 @@ export interface Activity {
     time: number;
     /** The number of connected clients. */
     clients: number;
-    /** Service documents in memory. */
+    /** Documents of both kinds in memory. */
     documents: number;
     /** Operations per second. */
     operations: number;
@@ -1847,11 +1882,16 @@ export interface ManagedTenants {
     /** The number of connected clients. */
     clients: number;
   }[];
+  /** Only for administrators. */
+  deleted?: {
+    id: string;
+    name: string;
+  }[];
   /** Whether the development tenant's public key is valid. */
   developmentKey?: boolean;
 }
 
-/** What a tenant has stored. */
+/** What a tenant has stored, in documents of both kinds. */
 export interface Usage {
   documents: number;
   /** Approximately. */
@@ -1937,6 +1977,8 @@ export interface LocalFirstDocuments {
   documents: {
     tenant: string;
     id: string;
+    /** The number of connected clients. */
+    clients: number;
   }[];
   /** Parameters for the next results. */
   next?: {

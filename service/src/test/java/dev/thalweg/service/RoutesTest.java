@@ -49,7 +49,7 @@ class RoutesTest {
     private static final Set<String> METHODS = Set.of("GET", "POST", "PUT", "PATCH", "DELETE");
     /** These need a login provider or a new service, or write the audit log themselves; tests of accounts use them. */
     private static final Set<String> OTHERS = Set.of("POST /api/accounts/login/code",
-            "POST /api/accounts/password-reset",
+            "POST /api/accounts/login/code/check", "POST /api/accounts/password-reset",
             "POST /api/accounts/login/{provider}",
             "POST /api/accounts/login/complete", "GET /api/accounts/callback");
     /** The pages of the console and the routes of Levee are not in the OpenAPI document. */
@@ -189,6 +189,7 @@ class RoutesTest {
         call("DELETE " + tenant + "/invitations/{invitation}", session, "", "acme", id);
         String other = text(call("POST " + tenant + "/invitations", session, "{'role':'admin'}", "acme"),
                 "invitation");
+        call("POST " + accounts + "/invitation", "", "{'invitation':'" + other + "'}");
         call("POST " + accounts + "/join", his, "{'invitation':'" + other + "'}");
         call("POST " + accounts + "/password", his, "{'current':'battery staple','password':'staple battery'}");
         call("POST " + accounts + "/login", "", "{'email':'bob@example.org','password':'staple battery'}");

@@ -27,8 +27,9 @@ class ConsoleAccessIT extends ConsoleFixture {
     private void acceptInVain(Page page, String invitation) {
         browser.expect("status of 404");
         page.navigate(invitation);
-        click(page, "Accept the invitation");
-        assertThat(page.locator("form .error")).containsText("The invitation has expired");
+        assertThat(heading(page)).hasText("This link does not work");
+        assertThat(page.locator(".lead")).containsText("The invitation has expired");
+        assertThat(page.locator("form")).hasCount(0);
     }
 
     @Test
@@ -149,12 +150,16 @@ class ConsoleAccessIT extends ConsoleFixture {
 
         Page fay = page(new NewContextOptions());
         fay.navigate(page.locator("[data-secret]").textContent());
+        assertThat(fay.locator(".lead"))
+                .containsText("the document 'crossing' of the tenant 'Fords' (fords) as member, who edits it.");
         click(fay, "Sign in");
         assertThat(heading(fay)).hasText("Sign in");
         fill(fay, Map.of("Email", "fay@example.org", "Password", PASSWORD));
         click(fay.locator("form"), "Sign in");
         click(fay, "Accept the invitation");
 
+        assertThat(row(fay, "Your documents", "crossing")).hasText("crossingFordsmember");
+        screenshots(fay, "guest");
         assertThat(row(page, "Members of the document", "Fay")).isVisible();
         assertThat(page.locator("[data-secret]")).hasCount(0);
         go(page, "tenants/fords");

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import dev.thalweg.dds.gset.SharedGSet;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.eventgraph.RichText;
@@ -19,6 +21,7 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedTree;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -139,6 +142,97 @@ class ConsoleDocumentsIT extends ConsoleFixture {
         go(page, "documents/tinylicious/site/history");
         page.locator(".log button").first().click();
         assertThat(row(page, "Changes", "add 12 to gravel")).isVisible();
+    }
+
+    @Test
+    void eachRowOfTheHistoryHasItsOwnEdit() throws Exception {
+        record Parts(SharedOrMap loads, SharedGSet seen, SharedMap gauges) {}
+        DocumentType<Parts> type = DocumentType.of(parts -> new Parts(parts.object("loads", SharedOrMap.TALLY),
+                parts.object("seen", SharedGSet.TYPE), parts.object("gauges", SharedMap.TYPE)));
+        String remark = "silt ".repeat(1000) + "at last";
+        try (ThalwegClient client = client("tinylicious", "12345")) {
+            edit(client.open("barge", type).get(30, TimeUnit.SECONDS), parts -> {
+                parts.loads().increment("gravel", 2);
+                parts.seen().add("heron");
+                parts.loads().increment("sand", 3);
+                parts.gauges().set("number", JsonValue.of(1));
+                parts.gauges().set("text", JsonValue.of("1"));
+                parts.gauges().set("remark", JsonValue.of(remark));
+            });
+        }
+        Page page = console("documents/tinylicious/barge/history");
+        page.locator(".log button").first().click();
+        assertThat(row(page, "Changes", "loads").locator("ins"))
+                .hasText(new String[] {"add 2 to gravel", "add 3 to sand"});
+        assertThat(row(page, "Changes", "seen")).containsText("heron");
+        assertThat(row(page, "Changes", "seen")).not().containsText("gravel");
+        assertThat(row(page, "Changes", "gaugesnumber").locator("ins")).hasText("1");
+        assertThat(row(page, "Changes", "gaugestext").locator("ins")).hasText("\"1\"");
+        screenshots(page, "own-edits");
+        page.getByText("4,007 more characters").click();
+        assertThat(row(page, "Changes", "remark").innerText()).contains("at last");
+
+        go(page, "documents/tinylicious/barge/operations");
+        page.getByText("large operation").click();
+        assertThat(page.getByLabel("Selected operation")).containsText("at last");
+        go(page, "documents/tinylicious/barge");
+        assertThat(value(page, "number")).hasText("1");
+        assertThat(value(page, "text")).hasText("\"1\"");
+    }
+
+    @Test
+    void aMatrixIsATable() throws Exception {
+        DocumentType<SharedMatrix> type = DocumentType.of(parts -> parts.object("depths", SharedMatrix.TYPE));
+        try (ThalwegClient client = client("tinylicious", "12345")) {
+            SharedDocument<SharedMatrix> sheet = client.open("sheet", type, matrix -> {
+                matrix.insertRows(0, 2);
+                matrix.insertCols(0, 3);
+            }).get(30, TimeUnit.SECONDS);
+            edit(sheet, matrix -> matrix.setCell(1, 2, JsonValue.of(MARKUP)));
+            Page page = console("documents/tinylicious/sheet/summaries");
+            compareWithCurrentState(page);
+            assertThat(page.locator("[data-change]")).hasText("depthsrow 1 / column 2–" + MARKUP);
+            go(page, "documents/tinylicious/sheet");
+            assertThat(page.locator(".cells tbody td")).hasText(new String[] {"", "", "", "", "", MARKUP});
+            screenshots(page, "matrix");
+
+            edit(sheet, matrix -> {
+                matrix.insertRows(2, 20_000);
+                IntStream.rangeClosed(1, 120).forEach(i -> matrix.setCell(100 * i, 0, JsonValue.of(i)));
+            });
+            Locator rows = page.locator(".cells tbody th");
+            assertThat(rows).hasCount(100);
+            click(page, "More rows");
+            assertThat(rows).hasCount(121);
+            assertThat(rows.last()).hasText("12000");
+        }
+    }
+
+    @Test
+    void longContentsAndDifferencesCanBeContinued() throws Exception {
+        try (ThalwegClient client = client("tinylicious", "12345")) {
+            edit(client.open("many", TYPE).get(30, TimeUnit.SECONDS),
+                    map -> IntStream.range(0, 700).forEach(i -> map.set("gauge-" + i, JsonValue.of(i))));
+            edit(client.openText("long").get(30, TimeUnit.SECONDS),
+                    text -> text.insert(0, "ebb and flow ".repeat(25_000) + "The end"));
+        }
+        Page page = console("documents/tinylicious/many");
+        assertThat(page.locator(".object dd")).hasCount(500);
+        click(page, "More values");
+        assertThat(page.locator(".object dd")).hasCount(700);
+
+        go(page, "documents/tinylicious/many/summaries");
+        page.getByLabel("From").selectOption(page.getByLabel("From").locator("option").last().getAttribute("value"));
+        compareWithCurrentState(page);
+        assertThat(page.locator("[data-change]")).hasCount(500);
+        click(page, "More values");
+        assertThat(page.locator("[data-change]")).hasCount(700);
+
+        go(page, "local-first/tinylicious/long");
+        assertThat(page.getByText("It has 325,007 characters.")).isVisible();
+        screenshots(page, "long-text");
+        click(page, "Show all");
+        assertThat(page.locator(".object dd")).containsText("The end");
     }
 
     @Test

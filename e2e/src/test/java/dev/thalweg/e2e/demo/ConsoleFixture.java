@@ -23,9 +23,9 @@ import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -62,11 +62,15 @@ abstract class ConsoleFixture {
 
     /* Starts the service, with the address and the data that it had before. */
     static void launch() throws IOException {
-        service = ProcessCommand.java(List.of("--enable-native-access=ALL-UNNAMED", "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "--port",
-                String.valueOf(port), "--metrics", "off", "--webhook-internal", "--data",
-                folder.resolve("data").toString())).limit(Duration.ofMinutes(3)).start();
+        service = program("--port", String.valueOf(port), "--metrics", "off", "--webhook-internal", "--data",
+                folder.resolve("data").toString()).start();
         address = "http://" + service.awaitLine("http://");
+    }
+
+    static ProcessCommand program(String... arguments) {
+        return ProcessCommand.java(Stream.concat(Stream.of("--enable-native-access=ALL-UNNAMED", "-Xmx256m",
+                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName()),
+                Stream.of(arguments)).toList()).limit(Duration.ofMinutes(3));
     }
 
     @AfterAll
@@ -196,6 +200,15 @@ abstract class ConsoleFixture {
         for (int i = 0; i < 2; i++) {
             page.waitForRequest("**/api/accounts/me", () -> {});
         }
+    }
+
+    /* Checks that the view fits a phone, and takes a screenshot in both sizes. */
+    static void screenshots(Page page, String name) {
+        screenshot(page, name);
+        page.setViewportSize(390, 844);
+        assertThat(page.locator("html")).hasJSProperty("scrollWidth", 390);
+        screenshot(page, name + "-phone");
+        page.setViewportSize(1280, 800);
     }
 
     static void screenshot(Page page, String name) {

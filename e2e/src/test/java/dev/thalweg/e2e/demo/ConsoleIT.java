@@ -31,6 +31,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.auth.internal.TokenSigner;
+import dev.thalweg.testkit.process.ChildProcess;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -57,8 +58,20 @@ class ConsoleIT extends ConsoleFixture {
         assertThat(page.locator("[data-chart] svg")).hasCount(6);
         Page again = page(new NewContextOptions());
         again.navigate(link);
-        click(again, "Continue without an account");
-        assertThat(again.getByRole(AriaRole.ALERT).last()).containsText("expired or was used already");
+        assertThat(heading(again)).hasText("This link does not work");
+        assertThat(again.locator(".lead")).containsText("expired or was used already");
+        assertThat(again.locator(".lead")).not().containsText("restart");
+    }
+
+    @Tag("slow")
+    @Test
+    void theCommandPrintsALinkToThePortOfTheService() throws Exception {
+        Page page = page(new NewContextOptions());
+        try (ChildProcess command = program("console-link", folder.resolve("data").toString()).start()) {
+            page.navigate(address + "console/#code=" + command.awaitLine(address + "console/#code="));
+        }
+        click(page, "Continue without an account");
+        assertThat(heading(page)).hasText("Overview");
     }
 
     @Test

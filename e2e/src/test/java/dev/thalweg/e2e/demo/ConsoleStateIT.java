@@ -90,7 +90,7 @@ class ConsoleStateIT extends ConsoleFixture {
         assertThat(heading(login("Gil"))).hasText("Gil");
         Page gil = login("Gil");
         assertThat(row(gil, "Sessions", "")).hasCount(2);
-        for (String outcome : List.of("The password was changed.", "Wrong email address or password")) {
+        for (String outcome : List.of("The password was changed.", "The current password is wrong")) {
             fill(gil, Map.of("Current password", PASSWORD, "New password", "another " + PASSWORD));
             click(gil, "Change password");
             assertThat(gil.locator("form :is(.done, .error):not(:empty)")).containsText(outcome);
@@ -128,7 +128,12 @@ class ConsoleStateIT extends ConsoleFixture {
             assertThat(created.locator("[data-label=Document]")).hasText("gauge");
             assertThat(created.locator("[data-label=Attempts]")).hasText("1");
             assertThat(created.locator("[data-label='Next attempt'] time")).isVisible();
-            screenshot(page, "webhooks");
+            String occurred = created.locator("[data-label=Occurred] time").getAttribute("datetime");
+            click(webhook, "Change…");
+            dialog(page).getByLabel("document.summarized").uncheck();
+            click(page, "Change webhook");
+            assertThat(webhook).not().containsText("summarized");
+            assertThat(state).containsText("failing since");
 
             changeUrl(webhook, url + 410);
             click(webhook, "Send a test");
@@ -142,6 +147,12 @@ class ConsoleStateIT extends ConsoleFixture {
             click(created, "Send again");
             assertThat(repaired.poll(30, TimeUnit.SECONDS)).contains("document.created", "gauge");
             assertThat(created.locator("[data-label=State]")).hasText("delivered");
+            assertThat(created.locator("[data-label=Occurred] time")).hasAttribute("datetime", occurred);
+            assertThat(created.locator("[data-label=Attempts]")).hasText("2");
+            created.getByText("Each attempt").click();
+            assertThat(created.locator("li"))
+                    .containsText(new String[] {url + "500: The receiver responded 500", url + "204: 204"});
+            screenshots(page, "webhooks");
             page.getByLabel("Only those whose last attempt failed").check();
             assertThat(created).hasCount(0);
             assertThat(row(page, "Deliveries", "webhook.test")).containsText("410");

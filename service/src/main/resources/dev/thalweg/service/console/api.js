@@ -47,7 +47,7 @@ export const get = (to, signal) => request("GET", to, undefined, signal);
 export const post = (to, body = {}) => request("POST", to, body);
 
 /**
- * Reads the first pages of a list, each of which has the parameters of the following one as `next`.
+ * Reads the first pages of a list, each of which has the parameters of the following one as `next`, or only `after`.
  *
  * @returns the rows in a member of these pages, and whether there may be more
  */
@@ -57,7 +57,7 @@ export async function pages(to, parameters, member, number, signal) {
   for (let read = 0; read < number && next; read++) {
     const page = await get(`${to}?${new URLSearchParams({ ...parameters, ...next })}`, signal);
     rows.push(...page[member]);
-    next = page.next;
+    next = typeof page.next === "string" ? { after: page.next } : page.next;
   }
   return { rows, more: Boolean(next) };
 }

@@ -5,7 +5,7 @@
  * action, and only the differences reach the page. So views keep no elements, start no timers and handle no failures.
  */
 import { get, post } from "./api.js";
-import { actionButton, h, runActions, time, update } from "./dom.js";
+import { actionButton, h, keepFocus, runActions, time, update } from "./dom.js";
 import { completeLogin, invitationView, linkView, loginView, resetView } from "./login.js";
 import { accountView } from "./account.js";
 import { clientsView } from "./clients.js";
@@ -100,7 +100,9 @@ function draw(name, title, nodes) {
     closeDialogs();
     content.replaceChildren();
   }
+  const restoreFocus = keepFocus();
   update(content, nodes);
+  restoreFocus();
   if (!visit.drawn && visit.followed) {
     content.focus({ preventScroll: true });
     scrollTo(0, 0);
@@ -116,7 +118,7 @@ async function entrance(at) {
   const enter = () => history.replaceState(null, "", "#/");
   if (link === "code") return linkView(at, secret, enter);
   if (link === "reset") return resetView(at, secret, enter);
-  if (link === "invitation") return invitationView(at, secret, enter);
+  if (link === "invitation") return invitationView(at, secret, enter, signOut);
   if (at.session) return null;
   return loginView(at, link ? secret : signedIn && "Your session has ended.", link ? enter : () => {});
 }

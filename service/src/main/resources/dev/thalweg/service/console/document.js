@@ -1,11 +1,13 @@
 /* One document: its contents and operations while clients edit it, its history, summaries and clients. */
 import { get, path } from "./api.js";
 import { clientTable } from "./clients.js";
-import { difference, liveContents } from "./contents.js";
+import { difference, differenceTable, liveContents } from "./contents.js";
 import { documentAddress, documentHead } from "./documents.js";
 import { count, dateText, field, form, h } from "./dom.js";
 import { historyTab, operationsTab } from "./operations.js";
 import { accessSection } from "./tenants.js";
+
+const MAX_SUMMARIES = 200;
 
 /* Each receives the address of the document's routes, and its details. */
 const TABS = {
@@ -32,9 +34,9 @@ async function summariesTab(at, address) {
 
   if (!state.compared) await compare({ from: (states[2] ?? states.at(-1))[0], to: states[summaries.length > 1 ? 1 : 0][0] }, at.signal);
   const { from, to, result } = state.compared;
-  return h("div", null, h("p", { class: "lead" }, `This document has ${count(summaries.length, "summary", "summaries")}. Compare any two states.`),
+  return h("div", null, h("p", { class: "lead" }, `${summaries.length < MAX_SUMMARIES ? "This document has" : "These are the latest"} ${count(summaries.length, "summary", "summaries")}. Compare any two states.`),
     form([field("From", { name: "from", value: from }, states), field("To", { name: "to", value: to }, states)], "Compare", (values) => compare(values), { class: "filter" }),
-    h("div", { "aria-live": "polite" }, result.cloneNode(true)));
+    h("div", { "aria-live": "polite" }, differenceTable(at, result)));
 }
 
 export async function documentView(at) {
@@ -43,6 +45,8 @@ export async function documentView(at) {
   const address = `console/${path("documents", tenant, id)}`;
   at.title = id;
   const details = await get(address, at.signal);
+  // A local-first document can have the same id.
+  details.clients = details.clients.filter(({ localFirst }) => !localFirst);
   return h("section", null, documentHead(tenant, id, address, "Clients that have it open are disconnected."),
     h("p", { class: "note facts" }, `sequence number ${details.sequenceNumber} · ${count(details.clients.length, "client")} connected · created ${dateText(details.created)}`),
     h("nav", { class: "tabs", "aria-label": "Views of the document" }, Object.entries(TABS).map(([name, { title }]) =>

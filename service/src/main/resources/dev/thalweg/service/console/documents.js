@@ -38,13 +38,15 @@ export async function documentsView(at) {
   const { state } = at;
   const wanted = { text: at.query.get("text") ?? "", tenant: at.path[1] ?? "" };
   const kinds = Object.keys(KINDS).filter((kind) => kind === (at.query.get("kind") || kind));
-  const [{ tenants }, ...results] = await Promise.all([get("console/tenants", at.signal),
+  const [{ tenants, deleted = [] }, ...results] = await Promise.all([get("console/tenants", at.signal),
     ...kinds.map((kind) => pages(`console/${kind}`, wanted, "documents", state.pages ?? 1, at.signal))]);
   const found = results.flatMap(({ rows }, index) => rows.map((row) => ({ ...row, kind: kinds[index] })));
   const more = results.some((result) => result.more);
   const names = new Map(tenants.map(({ id, name }) => [id, name]));
-  const choices = [...new Set([...names.keys(), wanted.tenant])].filter(Boolean)
-    .map((id) => [id, !names.has(id) || names.get(id) === id ? id : `${names.get(id)} (${id})`]);
+  const former = new Set(deleted.map(({ id }) => id));
+  const listed = [...tenants, ...deleted];
+  const choices = [...listed, ...(wanted.tenant && !listed.some(({ id }) => id === wanted.tenant) ? [{ id: wanted.tenant, name: wanted.tenant }] : [])]
+    .map(({ id, name }) => [id, `${name === id ? id : `${name} (${id})`}${former.has(id) ? ", deleted" : ""}`]);
 
   function search(event) {
     const { tenant, ...others } = Object.fromEntries(new FormData(event.currentTarget));
@@ -60,10 +62,10 @@ export async function documentsView(at) {
     h("p", { class: "note", role: "status" }, found.length > 0 && `${count(found.length, "document")}${more ? ", and maybe more" : ""}`),
     table("Documents", [
       { title: "Document", cell: ({ kind, tenant, id }) => h("a", { href: `#/${path(kind, tenant, id)}` }, id) },
-      { title: "Tenant", cell: ({ tenant }) => [h("code", null, tenant), !names.has(tenant) && " (not in use)"] },
+      { title: "Tenant", cell: ({ tenant }) => [h("code", null, tenant), !names.has(tenant) && (former.has(tenant) ? " (deleted)" : " (not in use)")] },
       { title: "Kind", cell: ({ kind }) => KINDS[kind] },
       { title: "Sequence number", cell: ({ sequenceNumber }) => (sequenceNumber === undefined ? "–" : number(sequenceNumber)) },
-      { title: "Clients", cell: ({ clients }) => (clients === undefined ? "–" : number(clients)) },
+      { title: "Clients", cell: ({ clients }) => number(clients) },
       { title: "Created", cell: ({ created }) => (created === undefined ? "–" : date(created)) },
     ], found, more ? "No document matches so far." : "No document matches.", ({ kind, tenant, id }) => path(kind, tenant, id)),
     more && h("p", { class: "actions" }, button("Show more", () => {

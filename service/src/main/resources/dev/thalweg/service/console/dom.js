@@ -43,7 +43,7 @@ function patch(shown, next) {
     for (const name of LISTENERS) if (shown[name] !== next[name]) shown[name] = next[name];
     for (const name of new Set([...shown.getAttributeNames(), ...next.getAttributeNames()])) {
       const value = next.getAttribute(name);
-      if (value === shown.getAttribute(name) || KEPT_ATTRIBUTES.includes(name)) continue;
+      if (value === shown.getAttribute(name) || KEPT_ATTRIBUTES.includes(name) || (name === "tabindex" && shown.heir)) continue;
       if (value === null) shown.removeAttribute(name);
       else shown.setAttribute(name, value);
     }
@@ -76,6 +76,19 @@ export function update(parent, children) {
   }
 }
 
+/** Returns a function that finds a place for the focus if it has been lost since: the nearest element that is left of its own. */
+export function keepFocus() {
+  const around = [];
+  for (let element = document.activeElement; element && element !== document.body; element = element.parentElement) around.push(element);
+  return () => {
+    const left = around.find(({ isConnected }) => isConnected);
+    if (!left || document.activeElement !== document.body) return;
+    // Not the next button, which a second Enter would press.
+    if (left !== around[0]) Object.assign(left, { heir: true, tabIndex: -1 });
+    left.focus({ preventScroll: true });
+  };
+}
+
 /** Creates an SVG element. */
 export const svg = (tag, attributes, ...children) => fill(document.createElementNS(SVG, tag), attributes, children);
 
@@ -91,10 +104,27 @@ export const dateText = (millis) => dates.format(millis);
 export const dateAndSeconds = (millis) => h("time", { datetime: new Date(millis).toISOString() }, seconds.format(millis));
 export const time = (millis) => clock.format(millis);
 
+function readsAsJson(text) {
+  // Exceptions are slow, and a document can have many strings.
+  if (!/^\s*([-\d"[{]|true|false|null)/.test(text)) return false;
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns a stored value as a text. A string has quotation marks if it is blank, or would read as another value. */
+export const valueText = (value) => (typeof value === "string" && value.trim() !== "" && !readsAsJson(value) ? value : JSON.stringify(value));
+
+/** Shows a part of a long text on request. */
+export const folded = (text) => h("details", { class: "folded" }, h("summary", null, count(text.length, "more character")), text);
+
 export const section = (title, ...content) => h("section", { key: title }, h("h2", null, title), content);
 
 /** Names a user in a table. Names need not differ. */
-export const person = ({ id, name, email }) => [name, h("code", null, email ?? id)];
+export const person = ({ id, name, email, locked }) => [name, locked && [", ", h("strong", { class: "error" }, "locked")], h("code", null, email ?? id)];
 
 /**
  * Creates a table. On narrow screens each row becomes a paragraph.
@@ -182,13 +212,20 @@ export const form = (content, label, action, attributes) => formOf(content, labe
 /** Creates a button that sends a request. An error is shown beside it. */
 export const actionButton = (label, action, style = "") => formOf([], label, style, action, { class: "action" });
 
-/** Creates a button that sends no request. */
-export const button = (label, onclick) => h("button", { key: label, type: "button", onclick }, label);
+/** Creates a button that sends no request. Buttons that replace each other share a key, and so the focus. */
+export const button = (label, onclick, key = label) => h("button", { key, type: "button", onclick }, label);
 
 /** Shows a form in a dialog, which closes when its action has succeeded. */
 export function dialog(title, content, label, action, style = "primary") {
-  const shown = h("dialog", { "aria-label": title }, h("h2", null, title), formOf(content, label, style, action, null, button("Cancel", () => shown.close())));
-  shown.addEventListener("close", () => shown.remove());
+  const cancel = button("Cancel", () => shown.close());
+  const shown = h("dialog", { "aria-label": title }, h("h2", null, title), formOf(content, label, style, action, null, cancel));
+  // Otherwise a second Enter on the button that opens the dialog would confirm it.
+  cancel.autofocus = !shown.querySelector("input, select");
+  const restoreFocus = keepFocus();
+  shown.addEventListener("close", () => {
+    shown.remove();
+    restoreFocus();
+  });
   document.body.append(shown);
   shown.showModal();
 }

@@ -1,6 +1,7 @@
 /* The pages before a session: login, the operator's one-time link, password resets, and invitations. */
 import { get, path, post, request } from "./api.js";
-import { field, form, h } from "./dom.js";
+import { actionButton, field, form, h } from "./dom.js";
+import { DOCUMENT_MEANINGS, MEANINGS } from "./tenants.js";
 
 const EMAIL = { name: "email", type: "email", required: true, autocomplete: "username" };
 const NEW_PASSWORD = { name: "password", type: "password", required: true, minlength: 10, maxlength: 200, autocomplete: "new-password" };
@@ -39,8 +40,22 @@ export const loginView = async (at, problem, entered) => page(at, "Sign in", "Ad
   problem ? h("p", { class: "error", role: "alert" }, problem) : null, loginForm(entered), await providers(at),
   h("p", { class: "note" }, "Forgotten password: ask an administrator for a link. The operator can run 'console-link' on the machine of the service."));
 
+const back = (at) => h("p", { class: "note" }, h("a", { href: "#/" }, at.session ? "Back to the console" : "Sign in"));
+
+/* Asks the service about the secret of a link before anything is entered, and returns the page for its answer. */
+async function checkedLink(at, route, body, show) {
+  let answer;
+  try {
+    answer = await request("POST", `accounts/${route}`, body, at.signal);
+  } catch (error) {
+    if (error.status !== 401 && error.status !== 404) throw error;
+    return page(at, "This link does not work", `${error.message}.`, back(at));
+  }
+  return show(answer);
+}
+
 /** The page of a link with a one-time code. */
-export const linkView = (at, code, entered) => page(at, "Administer this service",
+export const linkView = (at, code, entered) => checkedLink(at, "login/code/check", { code }, () => page(at, "Administer this service",
   "This link makes you an administrator, once. Choose how you sign in from now on. If you have an account, enter its address to set a new password.",
   form([field("Email", EMAIL), field("Password", NEW_PASSWORD, null, "At least 10 characters")], "Continue", async (values) => {
     await post("accounts/login/code", { ...values, code, cookie: true });
@@ -50,19 +65,15 @@ export const linkView = (at, code, entered) => page(at, "Administer this service
     await post("accounts/login/code", { code, cookie: true });
     entered();
   }, { class: "secondary" }),
-  h("p", { class: "note" }, "Without an account, you need another link when this session ends."));
+  h("p", { class: "note" }, "Without an account, you need another link when this session ends.")));
 
 /** The page of a link that resets a password. It does not replace the session of another user. */
-export async function resetView(at, code, entered) {
-  const back = h("p", { class: "note" }, h("a", { href: "#/" }, at.session ? "Back to the console" : "Sign in"));
-  if (at.state.reset) return page(at, "The password was set", `${at.state.reset} can sign in with it now.`, back);
-  let email;
-  try {
-    ({ email } = await request("POST", "accounts/password-reset/account", { code }, at.signal));
-  } catch (error) {
-    if (error.status !== 401) throw error;
-    return page(at, "This link does not work", `${error.message}.`, back);
-  }
+export function resetView(at, code, entered) {
+  if (at.state.reset) return page(at, "The password was set", `${at.state.reset} can sign in with it now.`, back(at));
+  return checkedLink(at, "password-reset/account", { code }, ({ email }) => resetPage(at, code, email, entered));
+}
+
+function resetPage(at, code, email, entered) {
   const other = at.session && at.session.user.email !== email ? at.session.user : null;
   return page(at, "Choose a new password", `This link sets the password of ${email}, once. All sessions of that account end.${other ? ` You stay signed in as ${other.name}.` : ""}`,
     form([field("New password", NEW_PASSWORD, null, "At least 10 characters")], "Set password", async ({ password }) => {
@@ -71,17 +82,27 @@ export async function resetView(at, code, entered) {
       if (other) return;
       await post("accounts/login", { email, password, cookie: true });
       entered();
-    }), back);
+    }), back(at));
 }
 
-/** The page of an invitation to a tenant, for a new user or for one who has an account. */
-export async function invitationView(at, invitation, entered) {
-  if (at.session) {
-    return page(at, "Join a tenant", `You are signed in as ${at.session.user.name}.`, form([], "Accept the invitation", async () => {
+function granted({ tenant: { id, name }, role, document }) {
+  const tenant = `the tenant '${name}'${name === id ? "" : ` (${id})`}`;
+  return document === undefined ? `You are invited to ${tenant} as ${role}, who ${MEANINGS[role]}.`
+    : `You are invited to the document '${document}' of ${tenant} as ${role}, who ${DOCUMENT_MEANINGS[role]}.`;
+}
+
+/** The page of an invitation to a tenant or a document, for a new user or for one who has an account. */
+export const invitationView = (at, invitation, entered, signOut) => checkedLink(at, "invitation", { invitation }, (offer) => {
+  if (!at.session) return invitationLogin(at, invitation, granted(offer), entered);
+  const { name, email } = at.session.user;
+  return page(at, offer.document === undefined ? "Join a tenant" : "Join a document", `${granted(offer)} You are signed in as ${name}${email ? `, ${email}` : ""}.`,
+    form([], "Accept the invitation", async () => {
       await post("accounts/join", { invitation });
       entered();
-    }));
-  }
+    }), actionButton("Sign out", signOut, "plain"));
+});
+
+async function invitationLogin(at, invitation, offer, entered) {
   const { state } = at;
   const other = (label) => h("p", { class: "note" }, h("button", {
     type: "button", class: "plain", onclick: () => {
@@ -91,8 +112,8 @@ export async function invitationView(at, invitation, entered) {
   }, label));
   const buttons = await providers(at, invitation);
   return state.hasAccount
-    ? page(at, "Sign in", "You can accept the invitation afterwards.", loginForm(() => {}), buttons, other("Create an account"))
-    : page(at, "Create your account", "You were invited to a tenant. If you have an account, sign in instead.",
+    ? page(at, "Sign in", `${offer} You can accept after you have signed in.`, loginForm(() => {}), buttons, other("Create an account"))
+    : page(at, "Create your account", `${offer} If you have an account, sign in instead.`,
       form([field("Name", { name: "name", required: true, maxlength: 100, autocomplete: "name" }), field("Email", EMAIL),
         field("Password", NEW_PASSWORD, null, "At least 10 characters")], "Create account", async (values) => {
         await post("accounts/register", { ...values, invitation, cookie: true });

@@ -1,6 +1,6 @@
 /* The latest operations of a document, and its editing periods with their changes, newest first. */
 import { get } from "./api.js";
-import { actionButton, button, count, dateText, h, number, table, time } from "./dom.js";
+import { actionButton, button, count, dateText, folded, h, number, table, time, valueText } from "./dom.js";
 
 const PAGE = 100;
 const KEPT = 1000;
@@ -9,42 +9,42 @@ const ROWS = 200;
 const MAX_VALUE = 1000;
 const TYPES = { join: "joined", leave: "left", noop: "caught up", summarize: "proposed a summary", summaryAck: "summary accepted", summaryNack: "summary rejected", noClient: "the last client left", propose: "proposed a value" };
 
+const fullText = (value) => valueText(value) ?? "";
+
 const short = (value) => {
-  const text = typeof value === "string" ? value : JSON.stringify(value) ?? "";
+  const text = fullText(value);
   return text.length > 60 ? `${text.slice(0, 60)}…` : text;
 };
 
 /* The delta of a replicated data type repeats the edit. */
-function edit({ type, key, value, path, incrementAmount, amount = incrementAmount, delta, ...others }) {
+function edit({ type, key, value, path, incrementAmount, amount = incrementAmount, delta, ...others }, textOf) {
   const place = path && path !== "/" ? `${path.replace(/^\//, "")}/` : "";
   const written = value?.type === "Plain" ? value.value : value ?? delta?.entries?.[key]?.value?.value;
-  if (type === "set" && key !== undefined) return `set ${place}${key} = ${short(written)}`;
+  if (type === "set" && key !== undefined) return `set ${place}${key} = ${textOf(written)}`;
   if (type === "delete") return `delete ${place}${key}`;
   if (amount !== undefined) return `add ${amount}${key === undefined ? "" : ` to ${key}`}`;
   const members = { type, key, value, ...others };
-  return typeof type === "string" && Object.values(members).filter((member) => member !== undefined).length === 1 ? type : short(members);
+  return typeof type === "string" && Object.values(members).filter((member) => member !== undefined).length === 1 ? type : textOf(members);
 }
 
-/* Returns the edits in the contents of an operation, which can be a batch. */
-function edits(contents, names) {
-  if (contents?.type === "groupedBatch" && Array.isArray(contents.contents)) return contents.contents.flatMap((each) => edits(each?.contents, names));
-  if (contents?.type !== "component") return [contents?.type ?? "unknown"];
+/* Returns the parts of the contents of an operation, which can be a batch: an edit with the path of its object, or a text. */
+function edits(contents) {
+  if (contents?.type === "groupedBatch" && Array.isArray(contents.contents)) return contents.contents.flatMap((each) => edits(each?.contents));
+  if (contents?.type !== "component") return [{ text: contents?.type ?? "unknown" }];
   const { address, contents: inner } = contents.contents ?? {};
-  if (inner?.type !== "op") return [`${inner?.type} ${address}`];
-  const path = `/${address}/${inner.content?.address}`;
-  return [`${names.get(path) ?? path}: ${edit(inner.content?.contents ?? {})}`];
+  return [inner?.type === "op" ? { path: `/${address}/${inner.content?.address}`, contents: inner.content?.contents ?? {} } : { text: `${inner?.type} ${address}` }];
 }
 
-const describe = ({ type, contents }, names) => type !== "op" ? TYPES[type] ?? type
-  : contents === undefined ? "large operation" : edits(contents, names).join("; ");
+const describe = ({ type, contents }, names) => type !== "op" ? TYPES[type] ?? type : contents === undefined ? "large operation"
+  : edits(contents).map((part) => part.text ?? `${names.get(part.path) ?? part.path}: ${edit(part.contents, short)}`).join("; ");
 
 /* Returns the names of a document's objects by path. */
 const objectNames = (at, address) => at.recent("names", 60, async () =>
   new Map((await get(`${address}/contents`, at.signal)).objects.map(({ path, name }) => [path, name])));
 
 /* Adds the first operations between two sequence numbers to those that are known, and returns the last one's, or null. */
-async function readOperations(known, address, after, before, signal) {
-  const { operations } = await get(`${address}/operations?after=${after}&before=${before}`, signal);
+async function readOperations(known, address, after, before, signal, whole = false) {
+  const { operations } = await get(`${address}/operations?after=${after}&before=${before}&whole=${whole}`, signal);
   for (const operation of operations) known.set(operation.sequenceNumber, operation);
   return operations.at(-1)?.sequenceNumber ?? null;
 }
@@ -57,13 +57,19 @@ export async function operationsTab(at, address, { created, sequenceNumber: head
   while (log.read < head) log.read = await readOperations(log.known, address, log.read, head + 1, at.signal) ?? head;
   const operations = [...log.known.values()].filter(({ sequenceNumber }) => sequenceNumber <= head).sort((one, other) => other.sequenceNumber - one.sequenceNumber);
   for (const { sequenceNumber } of operations.splice(log.kept)) log.known.delete(sequenceNumber);
+  const { selected } = log;
+  if (selected?.type === "op" && selected.contents === undefined) {
+    const whole = new Map();
+    await readOperations(whole, address, selected.sequenceNumber - 1, selected.sequenceNumber + 1, at.signal, true);
+    selected.contents = whole.get(selected.sequenceNumber)?.contents;
+  }
 
   function line(operation) {
     const { sequenceNumber, user, client, type, time: then, length } = operation;
     return h("li", { key: sequenceNumber, class: type === "op" ? null : "aside", "data-sequence-number": sequenceNumber, title: `${number(length)} characters` },
       h("button", {
         type: "button", "aria-pressed": String(log.selected?.sequenceNumber === sequenceNumber), onclick: () => {
-          log.selected = operation;
+          log.selected = { ...operation };
           at.refresh();
         },
       }, h("b", null, `#${String(sequenceNumber).padStart(2, "0")}`), h("span", null, describe(operation, names)),
@@ -89,17 +95,18 @@ export async function operationsTab(at, address, { created, sequenceNumber: head
 
 const userName = ({ id, name }) => name || id || "unknown";
 
-function valueIn(tag, value) {
+/* The pieces of a text, and descriptions, need no quotation marks. */
+function valueIn(tag, value, literal) {
   if (value === undefined) return h("span", { class: "note" }, "–");
-  const text = typeof value === "string" ? value : JSON.stringify(value);
-  return h(tag, null, text.length > MAX_VALUE ? `${text.slice(0, MAX_VALUE)}… (${number(text.length)} characters)` : text);
+  const text = literal && typeof value === "string" ? value : valueText(value);
+  return h(tag, null, text.slice(0, MAX_VALUE), text.length > MAX_VALUE && folded(text.slice(MAX_VALUE)));
 }
 
 const CHANGE_COLUMNS = [
   { title: "Value", cell: ({ part, path, position }) => [part || "(no part)", h("code", null, `${path.join("/")}${position === undefined ? "" : ` at ${position}`}`)] },
   { title: "Change", cell: ({ kind, user, time: then }) => [kind === "other" ? "edit" : kind, h("small", null, `${userName(user)} · ${time(then)}`)] },
-  { title: "Before", cell: ({ before }) => valueIn("del", before) },
-  { title: "After", cell: ({ after, operation }) => valueIn("ins", operation ?? after) },
+  { title: "Before", cell: ({ before, position }) => valueIn("del", before, position !== undefined) },
+  { title: "After", cell: ({ after, operation, position }) => valueIn("ins", operation ?? after, Boolean(operation) || position !== undefined) },
 ];
 
 /* Returns the text of a piece of a string that has no formatting, and any other value as it is. */
@@ -114,14 +121,39 @@ function addChange(rows, stored) {
   else rows.push(change);
 }
 
-/* The history has no values for some data types, such as counters. Their operations tell what has happened. */
+function groupBy(items, keyOf) {
+  const groups = new Map();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (groups.has(key)) groups.get(key).push(item);
+    else groups.set(key, [item]);
+  }
+  return groups;
+}
+
+/* The history has no values for some data types, such as counters. It has one change for each of their operations instead. */
+const isUndescribed = ({ kind, structure, listsContent, after }) => kind === "other" && structure !== undefined && !listsContent && after === undefined;
+
+/* Returns the changes of an edit. Those without values learn their place among the changes of their object. */
+function numbered({ changes, ...edited }) {
+  const all = changes.map((change) => ({ ...change, ...edited }));
+  for (const same of groupBy(all.filter(isUndescribed), ({ structure, part, path }) => JSON.stringify([structure, part, path])).values()) {
+    same.forEach((change, index) => Object.assign(change, { index, total: same.length }));
+  }
+  return all;
+}
+
+/* Describes those changes by their own operations. It says nothing if it cannot tell which these are. */
 async function addOperations(at, address, rows) {
   const known = new Map();
-  for (const row of rows.filter(({ kind, operation }) => kind === "other" && operation === undefined)) {
-    const names = await objectNames(at, address);
-    if (!known.has(row.sequenceNumber)) await readOperations(known, address, row.sequenceNumber - 1, row.sequenceNumber + PAGE, at.signal);
-    const operation = known.get(row.sequenceNumber);
-    row.operation = operation ? describe(operation, names) : "unknown";
+  const wanted = rows.filter(({ index, operation }) => index !== undefined && operation === undefined);
+  for (const [sequenceNumber, ofEdit] of groupBy(wanted, (row) => row.sequenceNumber)) {
+    if (!known.has(sequenceNumber)) await readOperations(known, address, sequenceNumber - 1, wanted.at(-1).sequenceNumber + 1, at.signal, true);
+    const byObject = groupBy(edits(known.get(sequenceNumber)?.contents), ({ path }) => path);
+    for (const row of ofEdit) {
+      const own = byObject.get(row.structure);
+      row.operation = own?.length === row.total ? edit(own[row.index].contents, fullText) : null;
+    }
   }
 }
 
@@ -130,7 +162,7 @@ async function changesOf(at, address, period) {
   const changes = await at.cached("changes", periodKey(period), () => ({ rows: [], read: period.from, shown: ROWS }));
   while (changes.read < period.sequenceNumber && changes.rows.length <= changes.shown) {
     const page = await get(`${address}/history/changes?from=${changes.read}&to=${period.sequenceNumber}`, at.signal);
-    for (const { changes: all, ...edited } of page.edits) all.forEach((change) => addChange(changes.rows, { ...change, ...edited }));
+    for (const change of page.edits.flatMap(numbered)) addChange(changes.rows, change);
     changes.read = page.next ?? period.sequenceNumber;
   }
   const rows = changes.rows.slice(0, changes.shown);

@@ -12,8 +12,8 @@ const CHARTS = [
   { title: "Clients", lines: ["clients"], unit: "" },
   { title: "Documents in memory", lines: ["documents"], unit: "" },
   { title: "Operations per second", lines: ["operations"], unit: "" },
-  { title: "Latency", lines: ["p50", "p99"], unit: " ms", names: ["median", "99th percentile"], note: "from receipt to broadcast" },
-  { title: "Write time of the store", lines: ["write"], unit: " ms", note: "median" },
+  { title: "Latency of service documents", lines: ["p50", "p99"], unit: " ms", names: ["median", "99th percentile"], note: "from receipt to broadcast" },
+  { title: "Write time of service documents", lines: ["write"], unit: " ms", note: "median" },
   { title: "Memory", lines: ["memory"], unit: " MB", note: "heap in use" },
 ];
 

@@ -5,11 +5,12 @@ import { documentAddress } from "./documents.js";
 import { webhookSection } from "./webhooks.js";
 
 const ROLES = ["viewer", "member", "admin", "owner"];
-const MEANINGS = { viewer: "reads documents", member: "edits documents", admin: "also manages viewers and members", owner: "manages everything" };
+export const MEANINGS = { viewer: "reads documents", member: "edits documents", admin: "edits, and manages viewers and members", owner: "manages everything" };
+export const DOCUMENT_MEANINGS = { viewer: "reads it", member: "edits it" };
 const roleOptions = (roles) => roles.map((role) => [role, `${role}: ${MEANINGS[role]}`]);
 
 export async function tenantsView(at) {
-  const { tenants } = await get("console/tenants", at.signal);
+  const { tenants, deleted = [] } = await get("console/tenants", at.signal);
   const role = new Map(at.session.tenants.map(({ id, role: own }) => [id, own]));
   return [h("section", null, h("h1", null, "Tenants"),
     h("p", { class: "lead" }, "A tenant owns documents. Its keys sign the tokens with which clients open them."),
@@ -25,10 +26,22 @@ export async function tenantsView(at) {
     "Create tenant", async ({ id, name }) => {
       await post("accounts/tenants", { id, name });
       location.hash = `#/${path("tenants", id)}`;
-    }, { class: "filter" }))];
+    }, { class: "filter" })),
+  deleted.length > 0 && section("Deleted tenants", h("p", { class: "lead" }, "Their documents remain stored until you delete them."),
+    table("Deleted tenants", [
+      { title: "Tenant", cell: ({ id, name }) => [name, name !== id && h("code", null, id)] },
+      { title: "Documents", cell: ({ id }) => h("a", { href: `#/${path("documents", id)}` }, "show") },
+    ], deleted))];
 }
 
-const userOptions = (users) => users.map(({ id, name, email }) => [id, `${name}, ${email ?? id}`]);
+/* Nobody is chosen at first or after a success, so that a second Enter gives nobody a role. */
+const addUserForm = (users, roles, label, add) => form([
+  field("Add a user", { name: "user", required: true }, [["", "Choose a user"], ...users.map(({ id, name, email, locked }) => [id, `${name}, ${email ?? id}${locked ? ", locked" : ""}`])]),
+  field("Role", { name: "role", value: "member" }, roles),
+], label, async (values, shown) => {
+  await add(values);
+  shown.elements.user.value = "";
+}, { class: "filter" });
 
 /* A dialog, so that a table shows only roles that the service has accepted, and no key changes one by accident. */
 const roleButton = (user, options, change) => button("Change role…", () => dialog(`Role of ${user.name}`,
@@ -55,8 +68,7 @@ function memberSection(address, own, members, users, webhooks) {
         roleButton(member, roleOptions(ROLES.filter(manages)), (values) => request("PATCH", ofMember(member), values)),
         button("Remove…", () => confirmed(`Remove ${member.name}?`, remainingAccess(member, webhooks), null, "Remove member", () => request("DELETE", ofMember(member))))) },
     ], members, "The tenant has no members yet."),
-    candidates.length > 0 && form([field("Add a user", { name: "user" }, userOptions(candidates)),
-      field("Role", { name: "role", value: "member" }, roleOptions(ROLES))], "Add member", (values) => post(`${address}/members`, values), { class: "filter" }));
+    candidates.length > 0 && addUserForm(candidates, roleOptions(ROLES), "Add member", (values) => post(`${address}/members`, values)));
 }
 
 const guestSection = (tenant, { guests, complete }) => guests.length > 0 && section("Guests",
@@ -108,12 +120,18 @@ async function keySection(at, address, id) {
     })));
 }
 
+const nameSection = (address, { name }) => section("Name",
+  form([field("Name of the tenant", { name: "name", value: name, required: true, maxlength: 100 }, null, "Its id stays as it is")],
+    "Rename tenant", (values) => request("PATCH", address, values), { class: "filter" }));
+
 const deleteSection = (address, { name }) => section("Delete",
-  h("p", { class: "lead" }, "No client can open the documents of a deleted tenant. They remain stored, and administrators can still read them in this console. To erase them, delete them first. The id remains reserved."),
+  h("p", { class: "lead" }, "No client can open the documents of a deleted tenant. They remain stored, and administrators can still read and delete them in this console. The id remains reserved."),
   h("p", { class: "actions" }, button("Delete tenant…", () => confirmed("Delete this tenant?", `All members lose their access to '${name}'.`, name, "Delete tenant", async () => {
     await request("DELETE", address);
     location.hash = "#/tenants";
   }))));
+
+const size = (bytes) => (bytes < 1e5 ? `${number(bytes / 1e3)} kB` : `${number(bytes / 1e6)} MB`);
 
 const allUsers = async (at) => (at.session.user.administrator ? (await at.recent("users", 10, () => get("accounts/users", at.signal))).users : null);
 
@@ -134,7 +152,7 @@ export async function tenantView(at) {
   const { webhooks } = await get(`${address}/webhooks`, at.signal);
   const head = (...content) => h("section", null, h("p", { class: "note trail" }, h("a", { href: "#/tenants" }, "Tenants")), h("h1", null, tenant.name),
     h("p", { class: "note facts" }, `${id} · ${count(tenant.clients, "client")} connected · `, h("a", { href: `#/${path("documents", id)}` }, "documents"),
-      usage.documents !== undefined && ` · ${count(usage.documents, "document")}, ${number(usage.bytes / 1e6)} MB`), content);
+      usage.documents !== undefined && ` · ${count(usage.documents, "document")}, ${size(usage.bytes)}`), content);
   if (tenant.configured) {
     return [head(h("p", { class: "lead" }, "This tenant is set in the configuration of the service, where its keys can be changed. It has no members."),
       id === "tinylicious" && h("p", { class: "error" }, "This is the tenant for development. Everyone knows its key, unless you have set another one.")),
@@ -146,10 +164,10 @@ export async function tenantView(at) {
     section("Invitations",
       h("p", { class: "lead" }, "An invitation is a link with which one person joins, with or without an account. It is valid for 7 days, unless its issuer loses the right to invite."),
       invitationList(at, address, undefined, invitations, roleOptions(role === "owner" ? ROLES : ROLES.slice(0, 2)))),
-    role === "owner" && await keySection(at, address, id), await webhookSection(at, address, webhooks), role === "owner" && deleteSection(address, tenant)];
+    role === "owner" && await keySection(at, address, id), await webhookSection(at, address, webhooks), role === "owner" && [nameSection(address, tenant), deleteSection(address, tenant)]];
 }
 
-const DOCUMENT_ROLES = [["viewer", "viewer: reads it"], ["member", "member: edits it"]];
+const DOCUMENT_ROLES = Object.entries(DOCUMENT_MEANINGS).map(([role, meaning]) => [role, `${role}: ${meaning}`]);
 
 /** Shows and changes the access to a document of either kind. */
 export async function accessSection(at, tenant, id) {
@@ -177,7 +195,6 @@ export async function accessSection(at, tenant, id) {
         button("Remove…", () => confirmed(`Remove ${user.name}?`, "The user loses this document at once, unless they are a member of the tenant.", null,
           "Remove member", () => request("DELETE", member(user.id))))) },
     ], own, "It is not shared with anyone else."),
-    candidates.length > 0 && form([field("Add a user", { name: "user" }, userOptions(candidates)), field("Role", { name: "role", value: "member" }, DOCUMENT_ROLES)],
-      "Share", ({ user, role }) => request("PUT", member(user), { role }), { class: "filter" }),
+    candidates.length > 0 && addUserForm(candidates, DOCUMENT_ROLES, "Share", ({ user, role }) => request("PUT", member(user), { role })),
     invitationList(at, ofTenant, id, invitations, DOCUMENT_ROLES));
 }

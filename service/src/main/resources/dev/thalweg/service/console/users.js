@@ -38,12 +38,23 @@ const remove = (user) => confirmed(`Delete ${user.name}?`, `The user's sessions 
 const actions = (state, user) => h("div", { class: "buttons" },
   user.email && button("Reset password…", () => resetPassword(state, user)),
   !user.locked && button("End sessions…", () => endSessions(user)),
-  user.locked ? button("Unlock…", () => unlock(user)) : button("Lock…", () => lock(user)),
-  button(user.administrator ? "Remove rights…" : "Make administrator…", () => changeRights(user)),
+  user.locked ? button("Unlock…", () => unlock(user), "lock") : button("Lock…", () => lock(user), "lock"),
+  button(user.administrator ? "Remove rights…" : "Make administrator…", () => changeRights(user), "rights"),
   button("Delete…", () => remove(user)));
 
 const resetLink = ({ name }, { code, expires }) => h("div", { role: "status" },
   secret(`Link for ${name}. It works once, until ${dateText(expires)}, and is shown only on this visit.`, new URL(`../console/#reset=${code}`, import.meta.url).href));
+
+/* A link also ends by its use, a lock, another link or a new password. */
+async function forgetEndedLink({ state, signal }) {
+  const { link } = state;
+  try {
+    if (link) await request("POST", "accounts/password-reset/account", { code: link.code }, signal);
+  } catch (error) {
+    if (error.status !== 401) throw error;
+    if (state.link === link) state.link = null;
+  }
+}
 
 function roles({ tenants, guestOf = [] }) {
   const all = [...tenants, ...guestOf];
@@ -51,7 +62,7 @@ function roles({ tenants, guestOf = [] }) {
 }
 
 export async function usersView(at) {
-  const [{ users }, { tenants }] = await Promise.all([get("accounts/users", at.signal), get("console/tenants", at.signal)]);
+  const [{ users }, { tenants }] = await Promise.all([get("accounts/users", at.signal), get("console/tenants", at.signal), forgetEndedLink(at)]);
   const { state } = at;
   const own = at.session.user.id;
   const managed = tenants.filter(({ configured }) => !configured);
@@ -66,8 +77,8 @@ export async function usersView(at) {
     h("div", { class: "users" }, table("Users", [
       { title: "User", cell: person },
       { title: "Tenants", cell: roles },
-      { title: "Account", cell: ({ id, administrator, locked }) => [administrator ? "administrator" : "user", id === own && ", you", locked && [", ", h("strong", { class: "error" }, "locked")]] },
-      { title: "", plain: true, cell: (user) => user.id !== own && [actions(state, user), state.link?.id === user.id && !user.locked && resetLink(user, state.link)] },
+      { title: "Account", cell: ({ id, administrator }) => [administrator ? "administrator" : "user", id === own && ", you"] },
+      { title: "", plain: true, cell: (user) => user.id !== own && [actions(state, user), state.link?.id === user.id && resetLink(user, state.link)] },
     ], shown, "No user matches.")),
     found.length > shown.length && h("p", { class: "actions" }, button("Show more", () => {
       state.rows = shown.length + ROWS;

@@ -1,6 +1,6 @@
 /* The webhooks of a tenant: URLs that receive events about its documents. */
 import { pages, path, post, request } from "./api.js";
-import { actionButton, button, checkbox, confirmed, date, dateAndSeconds, dialog, field, form, h, number, secret, section, table } from "./dom.js";
+import { actionButton, button, checkbox, confirmed, count, date, dateAndSeconds, dialog, field, form, h, number, secret, section, table } from "./dom.js";
 
 const EVENTS = ["document.created", "document.edited", "document.idle", "document.summarized"];
 
@@ -20,6 +20,12 @@ const change = (address, webhook) => dialog("Change this webhook", [
   users: "users" in values,
 }));
 
+const result = ({ status, error }) => error ?? status ?? "–";
+
+const attemptList = ({ attempts, history }) => history.length > 0 && h("details", null, h("summary", { class: "note" }, "Each attempt"),
+  h("ol", { class: "attempts" }, history.map((attempt) => h("li", { value: attempt.number }, dateAndSeconds(attempt.started), " to ", h("code", null, attempt.url), `: ${result(attempt)}`))),
+  attempts > history.length && h("p", { class: "note" }, `${count(attempts - history.length, "attempt")} without a stored result`));
+
 async function deliveryList(at, address, webhook) {
   const { state } = at;
   const { failed, pages: wanted } = state.deliveries;
@@ -28,16 +34,16 @@ async function deliveryList(at, address, webhook) {
     Object.assign(state.deliveries, changed);
     at.refresh();
   };
-  return h("div", { key: webhook.id, class: "deliveries" }, h("h3", null, `Deliveries to ${webhook.url}`),
+  return h("div", { key: webhook.id, class: "deliveries" }, h("h3", null, `Deliveries of the webhook ${webhook.url}`),
     h("form", { class: "filter", oninput: (event) => show({ failed: event.target.checked, pages: 1 }) }, checkbox("Only those whose last attempt failed", "failed", failed)),
     table("Deliveries", [
       { title: "Event", cell: ({ type }) => type },
       { title: "Document", cell: ({ payload }) => JSON.parse(payload).data.document ?? "–" },
-      { title: "Time", cell: ({ created }) => dateAndSeconds(created) },
+      { title: "Occurred", cell: ({ payload }) => dateAndSeconds(Date.parse(JSON.parse(payload).timestamp)) },
       { title: "State", cell: (delivery) => delivery.state },
       { title: "Attempts", cell: ({ attempts }) => number(attempts) },
       { title: "Next attempt", cell: ({ nextAttempt }) => (nextAttempt ? dateAndSeconds(nextAttempt) : "–") },
-      { title: "Response", cell: ({ status, error }) => error ?? status ?? "–" },
+      { title: "Response", cell: (delivery) => [result(delivery), attemptList(delivery)] },
       { title: "", plain: true, cell: ({ id }) => actionButton("Send again", () => post(`${address}/${path("deliveries", id)}`)) },
     ], rows, failed ? "No delivery has failed." : "Nothing was sent in the last 7 days."),
     more && h("p", { class: "actions" }, button("Show more", () => show({ pages: wanted + 1 }))));
@@ -77,7 +83,7 @@ export async function webhookSection(at, tenant, webhooks) {
     h("p", { class: "lead" }, "Your servers can receive an event when a document is created, edited, idle or summarized."),
     h("div", { class: "webhooks" }, table("Webhooks", [
       { title: "URL", cell: ({ url }) => url },
-      { title: "Events", cell: ({ events }) => events.map((event) => event.replace("document.", "")).join(", ") },
+      { title: "Events", cell: ({ events, localFirst }) => [events.map((event) => event.replace("document.", "")).join(", "), localFirst ? "; also of local-first documents" : null] },
       { title: "State", cell: condition },
       { title: "", plain: true, cell: actions },
     ], webhooks, "No server receives events.")),

@@ -57,7 +57,7 @@ interface AccountStore {
 
     /** A user's role in a tenant. */
     record Member(String tenantId, String tenantName, String userId, String userName, @Nullable String email,
-            Role role) {}
+            Role role, boolean locked) {}
 
     /**
      * Who has created an invitation.
@@ -168,6 +168,15 @@ interface AccountStore {
     /** Adds the hash of a one-time code and removes those that have expired. */
     void addCode(String hash, long now, long expires) throws SQLException;
 
+    /** Returns whether a one-time code can be used. */
+    boolean hasCode(String hash, long now) throws SQLException;
+
+    /** Stores the address of the service in browsers. */
+    void setAddress(String url) throws SQLException;
+
+    @Nullable
+    String address() throws SQLException;
+
     /**
      * Uses a one-time code to make a user an administrator. If there is one with the email address or id of the given
      * user, it is unlocked and gets the password, and its sessions end; otherwise the given user is added.
@@ -205,6 +214,9 @@ interface AccountStore {
 
     /** Returns all tenants by id. */
     List<Tenant> tenants() throws SQLException;
+
+    /** Returns the deleted tenants by id. */
+    List<Tenant> deletedTenants() throws SQLException;
 
     @Nullable
     Tenant tenant(String id) throws SQLException;
@@ -260,6 +272,10 @@ interface AccountStore {
     List<Invitation> invitations(String tenantId, long now) throws SQLException;
 
     boolean removeInvitation(String tenantId, String id) throws SQLException;
+
+    /** Returns an invitation without using it, or null if {@link #accept} would. */
+    @Nullable
+    Invitation invitation(String hash, long now) throws SQLException;
 
     /**
      * Uses an invitation. A member keeps the higher of both roles.

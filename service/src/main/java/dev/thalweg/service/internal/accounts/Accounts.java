@@ -1,5 +1,6 @@
 package dev.thalweg.service.internal.accounts;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.auth.Tenants;
 import dev.thalweg.server.auth.internal.TokenCheck;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Users, sessions, tenants and their members, in a database. Add them to a service before it starts, and close them
@@ -220,6 +222,28 @@ public final class Accounts implements AutoCloseable {
         long now = clock.getAsLong();
         store.addCode(Secrets.hash(code), now, now + CODE_TIME.toMillis());
         return code;
+    }
+
+    /** Stores the address of the service in browsers, for links with such codes. A failure is only logged. */
+    public void saveAddress(String url) {
+        try {
+            store.setAddress(url);
+        } catch (SQLException e) {
+            SafeLog.of(Accounts.class).log(System.Logger.Level.WARNING,
+                    "The command console-link may print another address than {0}: {1}", url, e.getMessage());
+        }
+    }
+
+    /** Returns the address that was stored last, or null. */
+    public @Nullable String savedAddress() throws SQLException {
+        return store.address();
+    }
+
+    /** Returns the deleted tenants by id with their names. Their documents remain stored. */
+    public Map<String, String> deletedTenants() throws SQLException {
+        Map<String, String> names = new TreeMap<>();
+        store.deletedTenants().forEach(tenant -> names.put(tenant.id(), tenant.name()));
+        return names;
     }
 
     /** Returns the tenants by id with their names. */

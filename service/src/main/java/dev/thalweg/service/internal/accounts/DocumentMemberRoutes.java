@@ -99,8 +99,10 @@ final class DocumentMemberRoutes {
     }
 
     private static JsonObject.Builder json(AccountCall call, Guest guest) {
-        return user(guest.userId(), guest.userName()).put("role", guest.role().label()).putIfPresent("email",
-                call.role().includes(Role.ADMIN) ? guest.email() : null);
+        boolean manages = call.role().includes(Role.ADMIN);
+        return user(guest.userId(), guest.userName()).put("role", guest.role().label())
+                .putIfPresent("email", manages ? guest.email() : null)
+                .putIfPresent("locked", manages && guest.locked() ? JsonValue.of(true) : null);
     }
 
     private static JsonObject.Builder user(String id, String name) {

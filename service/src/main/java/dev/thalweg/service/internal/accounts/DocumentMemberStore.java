@@ -16,7 +16,8 @@ final class DocumentMemberStore {
     private static final String OF_DOCUMENT = " WHERE tenant_id = ? AND document_id = ?";
     private static final String INVITATIONS = "SELECT i.id, tenant_id, role, expires, document_id, inviter, u.name"
             + " FROM account_document_invitation i LEFT JOIN account_user u ON u.id = inviter";
-    private static final String GUESTS = "SELECT u.id, u.name, u.email, m.document_id, m.role"
+    private static final String GUESTS = "SELECT u.id, u.name, u.email, m.document_id, m.role, "
+            + SqlAccountStore.UNLOCKED
             + " FROM account_document_member m JOIN account_user u ON u.id = m.user_id";
 
     private final Database database;
@@ -36,7 +37,8 @@ final class DocumentMemberStore {
     record Known(long incarnation, @Nullable String creator) {}
 
     /** A user's role in one document. */
-    record Guest(String userId, String userName, @Nullable String email, String document, Role role) {}
+    record Guest(String userId, String userName, @Nullable String email, String document, Role role,
+            boolean locked) {}
 
     // ---- documents
 
@@ -115,7 +117,7 @@ final class DocumentMemberStore {
 
     private static Guest guest(ResultSet row) throws SQLException {
         return new Guest(row.getString(1), row.getString(2), row.getString(3), row.getString(4),
-                SqlAccountStore.role(row.getString(5)));
+                SqlAccountStore.role(row.getString(5)), !row.getBoolean(6));
     }
 
     /** Returns the first documents after an id in which a user was given a role, by id. */
@@ -267,11 +269,14 @@ final class DocumentMemberStore {
                 key.tenantId(), key.documentId(), id)) > 0;
     }
 
+    static @Nullable Invitation invitation(Transaction work, String hash, long now) throws SQLException {
+        return work.first(DocumentMemberStore::invitation, INVITATIONS + " WHERE hash = ? AND expires > ?", hash, now);
+    }
+
     /** Uses an invitation, as {@link AccountStore#accept} does. */
     @Nullable
     Invitation accept(Transaction work, String hash, String userId, long now) throws SQLException {
-        Invitation invitation = work.first(DocumentMemberStore::invitation, INVITATIONS
-                + " WHERE hash = ? AND expires > ?", hash, now);
+        Invitation invitation = invitation(work, hash, now);
         // Of two users at the same time, only one can delete it.
         if (invitation == null || invitation.document() == null || !SqlAccountStore.lock(work, invitation.tenantId())
                 || work.update("DELETE FROM account_document_invitation WHERE hash = ?", hash) == 0) {

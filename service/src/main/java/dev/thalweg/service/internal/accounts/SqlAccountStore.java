@@ -17,11 +17,11 @@ final class SqlAccountStore implements AccountStore {
     static final String UNLOCKED = "NOT EXISTS (SELECT 1 FROM account_lock l WHERE l.user_id = u.id)";
 
     private static final String USER = "u.id, u.name, u.email, u.created, u.administrator, " + UNLOCKED;
-    private static final String MEMBERS = "SELECT m.tenant_id, t.name, m.user_id, u.name, u.email, m.role"
+    private static final String MEMBERS = "SELECT m.tenant_id, t.name, m.user_id, u.name, u.email, m.role, " + UNLOCKED
             + " FROM account_member m JOIN account_tenant t ON t.id = m.tenant_id"
             + " JOIN account_user u ON u.id = m.user_id";
-    private static final String TENANTS = "SELECT id, name, first_key, second_key, created FROM account_tenant"
-            + " WHERE deleted IS NULL";
+    private static final String ALL_TENANTS = "SELECT id, name, first_key, second_key, created FROM account_tenant";
+    private static final String TENANTS = ALL_TENANTS + " WHERE deleted IS NULL";
 
     private final Database database;
     private final RevocationStore revocations;
@@ -45,7 +45,7 @@ final class SqlAccountStore implements AccountStore {
 
     private static Member member(ResultSet row) throws SQLException {
         return new Member(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5),
-                role(row.getString(6)));
+                role(row.getString(6)), !row.getBoolean(7));
     }
 
     private static Session session(ResultSet row) throws SQLException {
@@ -260,6 +260,24 @@ final class SqlAccountStore implements AccountStore {
     }
 
     @Override
+    public boolean hasCode(String hash, long now) throws SQLException {
+        return database.run(work -> work.first(row -> row.getString(1),
+                "SELECT hash FROM account_code WHERE hash = ? AND expires > ?", hash, now)) != null;
+    }
+
+    @Override
+    public void setAddress(String url) throws SQLException {
+        database.run(work -> work.update("INSERT INTO account_address (name, url) VALUES ('console', ?)"
+                + " ON CONFLICT (name) DO UPDATE SET url = excluded.url", url));
+    }
+
+    @Override
+    public @Nullable String address() throws SQLException {
+        return database.run(work -> work.first(row -> row.getString(1),
+                "SELECT url FROM account_address WHERE name = 'console'"));
+    }
+
+    @Override
     public @Nullable User useCode(String hash, User user, @Nullable String password, long now) throws SQLException {
         return revocations.write(work -> {
             if (work.update("DELETE FROM account_code WHERE hash = ? AND expires > ?", hash, now) == 0) {
@@ -368,6 +386,12 @@ final class SqlAccountStore implements AccountStore {
     @Override
     public List<Tenant> tenants() throws SQLException {
         return database.run(work -> work.list(SqlAccountStore::tenant, TENANTS + " ORDER BY id"));
+    }
+
+    @Override
+    public List<Tenant> deletedTenants() throws SQLException {
+        return database.run(work -> work.list(SqlAccountStore::tenant, ALL_TENANTS
+                + " WHERE deleted IS NOT NULL AND first_key <> '' ORDER BY id"));
     }
 
     @Override
@@ -505,6 +529,12 @@ final class SqlAccountStore implements AccountStore {
                 tenantId, id)
                 + work.update("DELETE FROM account_document_invitation WHERE tenant_id = ? AND id = ?", tenantId,
                         id)) > 0;
+    }
+
+    @Override
+    public @Nullable Invitation invitation(String hash, long now) throws SQLException {
+        Invitation toTenant = database.run(work -> TenantInvitations.find(work, hash, now));
+        return toTenant != null ? toTenant : database.run(work -> DocumentMemberStore.invitation(work, hash, now));
     }
 
     @Override

@@ -221,7 +221,8 @@ final class TenantRoutes {
         boolean manages = call.role().includes(Role.ADMIN);
         return Responses.list("members", store.members(call.tenant().id()), member -> JsonObject.builder()
                 .put("id", member.userId()).put("name", member.userName()).put("role", member.role().label())
-                .putIfPresent("email", manages ? member.email() : null).build());
+                .putIfPresent("email", manages ? member.email() : null)
+                .putIfPresent("locked", manages && member.locked() ? JsonValue.of(true) : null).build());
     }
 
     private static Role role(AccountCall call) throws ProtocolException {

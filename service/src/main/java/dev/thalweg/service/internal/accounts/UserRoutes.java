@@ -37,6 +37,8 @@ final class UserRoutes {
     private static final int MAX_EMAIL = 254;
     /* The administrator who uses a one-time code without creating an account. */
     private static final String OPERATOR = "operator";
+    private static final String WRONG_LOGIN = "Wrong email address or password";
+    private static final String WRONG_CURRENT = "The current password is wrong";
 
     private final AccountStore store;
     private final DocumentMemberStore documents;
@@ -66,6 +68,7 @@ final class UserRoutes {
                 .add("POST", "/register", ANYONE, call -> register(call.request()))
                 .add("POST", "/login", ANYONE, call -> login(call.request()))
                 .add("POST", "/login/code", ANYONE, call -> useCode(call.request()))
+                .add("POST", "/login/code/check", ANYONE, now(call -> checkCode(call.request())))
                 .add("POST", "/login/complete", ANYONE, now(call -> completeLogin(call.request())))
                 .add("POST", "/login/{provider}", ANYONE,
                         call -> providers.start(call.request(), call.parameter("provider")))
@@ -76,6 +79,7 @@ final class UserRoutes {
                 .add("POST", "/password", USER, call -> changePassword(call.request(), call.user()))
                 .add("GET", "/sessions", USER, now(call -> sessions(call.user())))
                 .add("DELETE", "/sessions/{session}", USER, now(this::endSession))
+                .add("POST", "/invitation", ANYONE, now(call -> invitation(call.request())))
                 .add("POST", "/join", USER, now(call -> join(call.request(), call.user().user())))
                 .add("GET", "/users", ADMINISTRATOR, now(call -> users()))
                 .addAudited("POST", "/users", ADMINISTRATOR, call -> add(call.request(), null, false))
@@ -200,12 +204,23 @@ final class UserRoutes {
             @Nullable String password) throws AccountException, ProtocolException, SQLException {
         User administrator = store.useCode(code, user, password, clock.getAsLong());
         if (administrator == null) {
-            throw new AccountException(401, "The link has expired or was used already; restart the service or run its"
-                    + " command 'console-link' for another one");
+            throw codeEnded();
         }
         attempt.succeeded();
         Logs.audit(administrator.id(), "became administrator", Map.of("address", callers.address(request)));
         return start(request, administrator, 200);
+    }
+
+    private Response checkCode(Request request) throws AccountException, ProtocolException, SQLException {
+        if (!store.hasCode(Secrets.hash(request.json().string("code")), clock.getAsLong())) {
+            throw codeEnded();
+        }
+        return Responses.done();
+    }
+
+    private static AccountException codeEnded() {
+        return new AccountException(401, "The link has expired or was used already; the service's command"
+                + " 'console-link' prints another one");
     }
 
     static AccountException notInvited() {
@@ -246,6 +261,19 @@ final class UserRoutes {
     private static JsonValue tenant(Member member) {
         return JsonObject.builder().put("id", member.tenantId()).put("name", member.tenantName())
                 .put("role", member.role().label()).build();
+    }
+
+    /* Returns what an invitation grants, to whoever has its secret. */
+    private Response invitation(Request request) throws AccountException, ProtocolException, SQLException {
+        Invitation invitation = store.invitation(Secrets.hash(request.json().string("invitation")), clock.getAsLong());
+        AccountStore.Tenant tenant = invitation == null ? null : store.tenant(invitation.tenantId());
+        if (invitation == null || tenant == null) {
+            throw notInvited();
+        }
+        return Responses.ok(JsonObject.builder()
+                .put("tenant", JsonObject.builder().put("id", tenant.id()).put("name", tenant.name()).build())
+                .put("role", invitation.role().label()).putIfPresent("document", invitation.document())
+                .put("expires", invitation.expires()));
     }
 
     private Response join(Request request, User user) throws AccountException, ProtocolException, SQLException {
@@ -316,20 +344,16 @@ final class UserRoutes {
         JsonObject body = request.json();
         String email = email(body);
         requireAllowedCookie(request);
-        return verify(request, email, body.string("password"), login -> {
+        return verify(request, email, body.string("password"), WRONG_LOGIN, login -> {
             Sessions.Started started = opened.start(request, login.user());
             // A password that was set during the check has ended only the sessions that existed by then.
             Login current = store.login(email);
             if (current == null || !Objects.equals(current.password(), login.password())) {
                 store.removeSession(login.user().id(), started.session().id());
-                throw wrongPassword();
+                throw new AccountException(401, WRONG_LOGIN);
             }
             return CompletableFuture.completedFuture(respond(request, login.user(), started, 200));
         });
-    }
-
-    private static AccountException wrongPassword() {
-        return new AccountException(401, "Wrong email address or password");
     }
 
     @FunctionalInterface
@@ -337,8 +361,8 @@ final class UserRoutes {
         CompletionStage<Response> respond(Login login) throws AccountException, ProtocolException, SQLException;
     }
 
-    private CompletionStage<Response> verify(Request request, String email, String password, Verified next)
-            throws AccountException, SQLException {
+    private CompletionStage<Response> verify(Request request, String email, String password, String wrong,
+            Verified next) throws AccountException, SQLException {
         Login login = store.login(email);
         // Guesses count against one password, so that a reset restores all attempts, on every node.
         LoginThrottle.Attempt attempt = throttle.start(
@@ -346,7 +370,7 @@ final class UserRoutes {
         return passwords.matches(password, login == null ? null : login.password())
                 .thenCompose(matches -> Responses.attemptLater(() -> {
                     if (login == null || !matches) {
-                        throw wrongPassword();
+                        throw new AccountException(401, wrong);
                     }
                     attempt.succeeded();
                     return next.respond(login);
@@ -360,11 +384,11 @@ final class UserRoutes {
             throw new AccountException(409, "This account has no password");
         }
         String password = Passwords.checked(request.json().string("password"));
-        return verify(request, email, request.json().string("current"),
+        return verify(request, email, request.json().string("current"), WRONG_CURRENT,
                 login -> passwords.hash(password).thenApply(hash -> Responses.attempt(() -> {
                     // The password may have been reset while the hashes were computed.
                     if (!store.replacePassword(login, hash, caller.session().id())) {
-                        throw wrongPassword();
+                        throw new AccountException(401, WRONG_CURRENT);
                     }
                     return Responses.done();
                 })));

@@ -2,7 +2,7 @@ package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.embedded.internal.Shutdown;
 import dev.thalweg.embedded.internal.Shutdown.Part;
-import dev.thalweg.replication.Journal;
+import dev.thalweg.jvm.journal.QueuedJournal;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.ManagedStore;
@@ -58,7 +58,7 @@ final class ConsoleArguments {
     }
 
     /** Called when the service has opened the journal of local-first documents. */
-    void read(Journal journal) {
+    void read(QueuedJournal journal) {
         if (console != null) {
             console.read(journal);
         }
@@ -79,7 +79,8 @@ final class ConsoleArguments {
     }
 
     /**
-     * Prints the address of the console, with a code for the first administrator if there is none.
+     * Prints the address of the console, with a code for the first administrator if there is none. The command
+     * {@code console-link} uses the same address from now on.
      *
      * @param publicUrl the address of the service in browsers, or null if it is the other one
      */
@@ -88,6 +89,7 @@ final class ConsoleArguments {
             return;
         }
         String url = publicUrl == null ? address : publicUrl.toString();
+        accounts.saveAddress(url);
         System.out.println(accounts.hasAdministrator() ? "The console is at " + page(url)
                 : "Open this link within " + Accounts.CODE_TIME.toMinutes() + " minutes to administer the service: "
                         + link(url, accounts.newCode()));

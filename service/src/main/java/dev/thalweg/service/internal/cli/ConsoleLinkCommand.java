@@ -11,6 +11,7 @@ import java.net.URI;
 import java.sql.SQLException;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -18,11 +19,13 @@ import picocli.CommandLine.Parameters;
 /** {@code console-link}: prints a link with which the operator becomes an administrator. */
 @Command(name = "console-link", mixinStandardHelpOptions = true, sortOptions = false, description = "Prints a link to the web console with which an administrator can set a new password. It is valid once and for ten minutes. The service can be running.")
 final class ConsoleLinkCommand extends AdminCommand {
+    private static final String DEFAULT_URL = "http://127.0.0.1:7070";
+
     @Parameters(index = "0", paramLabel = "STORE", description = "Folder of a service, or URL of its database.")
     private String store = "";
 
-    @Option(names = "--public-url", paramLabel = "URL", defaultValue = "http://127.0.0.1:7070", description = "The address of the service in browsers (default ${DEFAULT-VALUE}).")
-    private URI publicUrl = URI.create("http://127.0.0.1:7070");
+    @Option(names = "--public-url", paramLabel = "URL", description = "The address of the service in browsers. Default: the one that it printed at its last start.")
+    private @Nullable URI publicUrl;
 
     @Override
     int run() throws StoreException, IOException {
@@ -41,7 +44,8 @@ final class ConsoleLinkCommand extends AdminCommand {
         try (Accounts accounts = Accounts.open(tables, AccountOptions.DEFAULT)) {
             String code = accounts.newCode();
             AuditArguments.record("console-link", Map.of("store", place.toString()));
-            System.out.println(ConsoleArguments.link(publicUrl.toString(), code));
+            String url = publicUrl == null ? accounts.savedAddress() : publicUrl.toString();
+            System.out.println(ConsoleArguments.link(url == null ? DEFAULT_URL : url, code));
             return 0;
         } catch (SQLException e) {
             throw new StoreException("the accounts cannot be changed: " + e.getMessage(), e);

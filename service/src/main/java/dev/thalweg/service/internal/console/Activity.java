@@ -1,5 +1,6 @@
 package dev.thalweg.service.internal.console;
 
+import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.DocumentKey;
@@ -24,7 +25,8 @@ final class Activity implements ServerMonitor {
      * Measurements of an interval. Latencies are in milliseconds, 0 without operations.
      *
      * @param time end of the interval in milliseconds since 1970
-     * @param operations per second
+     * @param documents of both kinds in memory
+     * @param operations per second; the edits that arrive together for a local-first document count as one
      * @param memory used part of the heap in megabytes
      */
     record Sample(long time, int clients, int documents, double operations, double p50, double p99, double write,
@@ -47,6 +49,13 @@ final class Activity implements ServerMonitor {
     }
 
     @Override
+    public void edited(DocumentEdited edits) {
+        if (edits.localFirst()) {
+            operations.increment();
+        }
+    }
+
+    @Override
     public void stored(long nanos, boolean succeeded) {
         writes.recordValue(Math.clamp(nanos, 0, MAX_NANOS));
     }
@@ -59,7 +68,8 @@ final class Activity implements ServerMonitor {
         full = server.full();
         Histogram times = latency.getIntervalHistogram();
         Runtime runtime = Runtime.getRuntime();
-        samples.add(new Sample(System.currentTimeMillis(), server.clients(), server.documents(),
+        samples.add(new Sample(System.currentTimeMillis(), server.clients(),
+                server.documents() + server.syncDocuments().size(),
                 round(operations.sumThenReset() / seconds), percentile(times, 50), percentile(times, 99),
                 percentile(writes.getIntervalHistogram(), 50),
                 round((runtime.totalMemory() - runtime.freeMemory()) / (1024.0 * 1024))));

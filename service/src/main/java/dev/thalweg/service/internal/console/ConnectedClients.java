@@ -8,6 +8,7 @@ import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,10 +67,11 @@ public final class ConnectedClients implements ServerMonitor {
         return documents.getOrDefault(document, Map.of()).size();
     }
 
-    /** Returns the number of clients of a tenant. */
-    int count(String tenantId) {
-        return documents.entrySet().stream().filter(entry -> entry.getKey().tenantId().equals(tenantId))
-                .mapToInt(entry -> entry.getValue().size()).sum();
+    /** Returns the numbers of clients by tenant, in a new map. */
+    Map<String, Integer> byTenant() {
+        Map<String, Integer> counts = new HashMap<>();
+        documents.forEach((document, clients) -> counts.merge(document.tenantId(), clients.size(), Integer::sum));
+        return counts;
     }
 
     /** Returns the clients of some documents, the latest first. */

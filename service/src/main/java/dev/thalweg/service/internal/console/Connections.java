@@ -18,8 +18,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and closes the connections to documents of both kinds, on all nodes. Blocks. */
@@ -68,6 +71,23 @@ final class Connections {
         return list(selecting(document));
     }
 
+    /** Returns the numbers of this node's connections to documents of both kinds, by tenant. */
+    Map<String, Integer> byTenant() {
+        Map<String, Integer> counts = clients.byTenant();
+        byLocalFirstDocument().forEach((document, count) -> counts.merge(document.tenantId(), count, Integer::sum));
+        return counts;
+    }
+
+    /** Returns the numbers of this node's connections to local-first documents. */
+    Map<DocumentKey, Integer> byLocalFirstDocument() {
+        return open().filter(Entry::localFirst).collect(Collectors.toMap(Connections::document, _ -> 1, Integer::sum));
+    }
+
+    private Stream<Entry> open() {
+        ThalwegServer started = server;
+        return started == null ? Stream.empty() : started.connections().list().stream();
+    }
+
     /** Closes a connection, or throws if no node has it. */
     void close(DocumentKey document, String clientId) throws AccountException, SQLException, ProtocolException {
         OtherNodes.Responses responses = ask(selecting(document).with("close", JsonValue.of(clientId)));
@@ -113,9 +133,7 @@ final class Connections {
         String documentId = request.optionalString("document");
         Predicate<DocumentKey> wanted = document -> (tenants == null || tenants.contains(document.tenantId()))
                 && (documentId == null || documentId.equals(document.documentId()));
-        ThalwegServer started = server;
-        List<Entry> open = started == null ? List.of()
-                : started.connections().list().stream().filter(entry -> wanted.test(document(entry))).toList();
+        List<Entry> open = open().filter(entry -> wanted.test(document(entry))).toList();
         String closing = request.optionalString("close");
         if (closing != null) {
             List<Entry> closed = open.stream().filter(entry -> entry.id().equals(closing)).toList();

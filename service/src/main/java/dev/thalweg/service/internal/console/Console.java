@@ -1,7 +1,7 @@
 package dev.thalweg.service.internal.console;
 
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.replication.Journal;
+import dev.thalweg.jvm.journal.QueuedJournal;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
@@ -82,9 +82,9 @@ public final class Console implements AutoCloseable {
     /**
      * Shows the local-first documents of a journal, too.
      *
-     * @param journal of the service; all threads must be able to use it
+     * @param journal of the service
      */
-    public void read(Journal journal) {
+    public void read(QueuedJournal journal) {
         localFirst.use(journal);
     }
 

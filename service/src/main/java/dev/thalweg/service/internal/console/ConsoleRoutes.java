@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The routes of the console. Everyone sees only the tenants that they manage. */
 final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
@@ -40,7 +41,6 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
     private final ManagedStore store;
     private final Set<String> configured;
     private final Activity activity;
-    private final ConnectedClients clients;
     private final Connections connections;
     private final DocumentSearch search;
     private final LocalFirstDocuments localFirst;
@@ -54,7 +54,6 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
         this.store = store;
         this.configured = configured;
         this.activity = activity;
-        this.clients = clients;
         this.localFirst = localFirst;
         search = new DocumentSearch(store, clients);
         table.add("GET", "/activity", ADMINISTRATOR, call -> activity(call.request()))
@@ -129,7 +128,15 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
     }
 
     private Response usage(String tenantId) throws ProtocolException, StoreException {
-        return Bodies.ok(store.usage(tenantId));
+        ManagedStore.Usage service = store.usage(tenantId);
+        ManagedStore.Usage local;
+        try {
+            local = localFirst.usage(tenantId);
+        } catch (IllegalArgumentException e) {
+            throw new ProtocolException("No tenant can have this id: " + e.getMessage());
+        }
+        return Bodies.ok(
+                new ManagedStore.Usage(service.documents() + local.documents(), service.bytes() + local.bytes()));
     }
 
     private Response clients(Permissions permissions) throws SQLException, ProtocolException {
@@ -137,22 +144,23 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
                 connections.ofTenants(permissions.administrator() ? null : names(permissions).keySet()));
     }
 
-    private Response findLocalFirst(ConsoleCall call) throws ProtocolException, SQLException, StoreException {
+    private Response findLocalFirst(ConsoleCall call) throws ProtocolException, StoreException {
         Map<String, String> query = call.request().query();
         String tenant = query.getOrDefault("tenant", "");
-        List<String> tenants = names(call.permissions()).keySet().stream()
-                .filter(id -> tenant.isEmpty() || id.equals(tenant)).toList();
+        List<String> tenants = DocumentSearch.tenants(tenant, call.permissions());
         String after = query.get("after");
         try {
-            return Response.json(200, localFirst.find(tenants, query.getOrDefault("text", "").strip(),
-                    after == null ? null : new DocumentKey(query.getOrDefault("in", ""), after)));
+            return Response.json(200, localFirst.find(tenants, configured, query.getOrDefault("text", "").strip(),
+                    after == null ? null : new DocumentKey(query.getOrDefault("in", ""), after),
+                    connections.byLocalFirstDocument()));
         } catch (IllegalArgumentException e) {
             throw new ProtocolException("in and after must be from the member 'next' of a page: " + e.getMessage());
         }
     }
 
     private Response showLocalFirst(ConsoleCall call) throws AccountException, ProtocolException, StoreException {
-        JsonObject contents = localFirst.contents(call.document(), (int) number(call.request(), "known", -1));
+        JsonObject contents = localFirst.contents(call.document(), (int) number(call.request(), "known", -1),
+                DocumentRoutes.whole(call));
         if (contents == null) {
             throw new AccountException(404, "There is no document '" + call.document().documentId() + "'");
         }
@@ -179,12 +187,21 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
 
     private record Tenant(String id, String name, boolean configured, int clients) {}
 
-    private record Tenants(List<Tenant> tenants, boolean developmentKey) {}
+    private record Deleted(String id, String name) {}
+
+    /** @param deleted only for administrators */
+    private record Tenants(List<Tenant> tenants, @Nullable List<Deleted> deleted, boolean developmentKey) {}
 
     private Response tenants(Permissions permissions) throws ProtocolException, SQLException {
+        Map<String, Integer> clients = connections.byTenant();
         List<Tenant> visible = new ArrayList<>();
-        names(permissions)
-                .forEach((id, name) -> visible.add(new Tenant(id, name, configured.contains(id), clients.count(id))));
-        return Bodies.ok(new Tenants(visible, developmentKey));
+        names(permissions).forEach(
+                (id, name) -> visible.add(new Tenant(id, name, configured.contains(id), clients.getOrDefault(id, 0))));
+        return Bodies.ok(new Tenants(visible, permissions.administrator() ? deleted() : null, developmentKey));
+    }
+
+    private List<Deleted> deleted() throws SQLException {
+        return accounts.deletedTenants().entrySet().stream().filter(tenant -> !configured.contains(tenant.getKey()))
+                .map(tenant -> new Deleted(tenant.getKey(), tenant.getValue())).toList();
     }
 }

@@ -27,9 +27,9 @@ final class Contents {
         this.whole = whole;
     }
 
-    /** Returns objects whose values are all of their state. Long values are cut. */
-    static JsonObject of(int sequenceNumber, List<DocumentObject> all) {
-        Contents contents = new Contents(false);
+    /** Returns objects whose values are all of their state. Long values are cut, unless they are wanted whole. */
+    static JsonObject of(int sequenceNumber, List<DocumentObject> all, boolean whole) {
+        Contents contents = new Contents(whole);
         all.forEach(object -> contents.add(object, object.value(), object.value()));
         return contents.json(sequenceNumber);
     }

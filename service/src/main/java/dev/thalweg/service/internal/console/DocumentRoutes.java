@@ -69,7 +69,8 @@ final class DocumentRoutes {
                         call -> deleteLocalFirst(call.document()))
                 .addAudited("DELETE", document + "/clients/{client}", TENANT_ADMIN, this::disconnect)
                 .add("GET", document + "/contents", TENANT_ADMIN, this::current)
-                .add("GET", document + "/operations", TENANT_ADMIN, call -> operations(call.request(), call.document()))
+                .add("GET", document + "/operations", TENANT_ADMIN,
+                        call -> operations(call.request(), call.document(), whole(call)))
                 .add("GET", document + "/history", TENANT_ADMIN,
                         call -> history(call, HistoryRequest.PERIODS, "before"))
                 .add("GET", document + "/history/changes", TENANT_ADMIN,
@@ -105,7 +106,8 @@ final class DocumentRoutes {
                 : Response.json(200, contents(call.document(), header, whole(call)));
     }
 
-    private static boolean whole(ConsoleCall call) {
+    /** Returns whether a request asks for long values without a cut. */
+    static boolean whole(ConsoleCall call) {
         return "true".equals(call.request().query().get("whole"));
     }
 
@@ -224,7 +226,7 @@ final class DocumentRoutes {
         try {
             return opened.read(document, current -> Contents.of(current, whole));
         } catch (ProtocolException e) {
-            return Contents.of(header.headSequenceNumber(), List.of(StoredDocument.files(store, document)))
+            return Contents.of(header.headSequenceNumber(), List.of(StoredDocument.files(store, document)), whole)
                     .with("problem", JsonValue.of(String.valueOf(e.getMessage())));
         } catch (IllegalArgumentException e) {
             throw new AccountException(404, "The document '" + document.documentId() + "' was deleted");
@@ -232,12 +234,12 @@ final class DocumentRoutes {
     }
 
     /* Returns the operations after a sequence number, or the last ones. */
-    private Response operations(Request request, DocumentKey document)
+    private Response operations(Request request, DocumentKey document, boolean whole)
             throws AccountException, ProtocolException, StoreException {
         int head = existing(document).headSequenceNumber();
         int after = (int) ConsoleRoutes.number(request, "after", Math.max(0, head - Operations.PAGE));
         int before = (int) ConsoleRoutes.number(request, "before", head + 1);
-        return Response.json(200, Operations.read(store, document, after, before));
+        return Response.json(200, Operations.read(store, document, after, before, whole));
     }
 
     private Response summaries(DocumentKey document) throws AccountException, ProtocolException, StoreException {

@@ -58,8 +58,8 @@ final class DocumentSearch {
         return Response.json(200, next == null ? body.build() : body.put("next", next).build());
     }
 
-    /* Returns the tenants to search, sorted; an empty id stands for all tenants. */
-    private static List<String> tenants(String wanted, Permissions permissions) {
+    /** Returns the tenants to search, sorted; an empty id stands for all, even those that no longer exist. */
+    static List<String> tenants(String wanted, Permissions permissions) {
         if (wanted.isEmpty()) {
             return permissions.administrator() ? List.of("") : permissions.tenants().stream().sorted().toList();
         }

@@ -25,15 +25,19 @@ final class Operations {
 
     private Operations() {}
 
-    /** Returns the first messages of a range; both ends are exclusive. */
-    static JsonObject read(DocumentStore store, DocumentKey document, int after, int before)
+    /**
+     * Returns the first messages of a range; both ends are exclusive.
+     *
+     * @param whole whether long messages have their contents, too
+     */
+    static JsonObject read(DocumentStore store, DocumentKey document, int after, int before, boolean whole)
             throws ProtocolException, StoreException {
         List<LoggedMessage> page = store.page(document, after, before, PAGE, PAGE_CHARACTERS);
         Map<String, String> users = page.isEmpty() ? Map.of()
                 : users(store, document, page.getFirst().sequenceNumber(), page.getLast().sequenceNumber());
         List<JsonValue> operations = new ArrayList<>();
         for (LoggedMessage message : page) {
-            operations.add(json(message, users));
+            operations.add(json(message, users, whole));
         }
         return JsonObject.of("operations", new JsonArray(operations));
     }
@@ -59,7 +63,8 @@ final class Operations {
         return users;
     }
 
-    private static JsonObject json(LoggedMessage logged, Map<String, String> users) throws ProtocolException {
+    private static JsonObject json(LoggedMessage logged, Map<String, String> users, boolean whole)
+            throws ProtocolException {
         SequencedMessage message = logged.read();
         JsonObject.Builder json = JsonObject.builder().put("sequenceNumber", message.sequenceNumber())
                 .put("type", message.type().wireName()).put("time", message.timestamp())
@@ -68,7 +73,7 @@ final class Operations {
         switch (message.body()) {
             case MessageBody.Join join -> clientId = join.clientId();
             case MessageBody.Leave leave -> clientId = leave.clientId();
-            case MessageBody.Op operation when logged.json().length() <= MAX_CONTENTS ->
+            case MessageBody.Op operation when whole || logged.json().length() <= MAX_CONTENTS ->
                     json.put("contents", operation.contents());
             default -> {
             }

@@ -206,7 +206,8 @@ abstract class AccountStoreContract {
         assertThat(store.changeMember("acme", "u2", Role.MEMBER, Role.OWNER)).isEqualTo(Changed.MISSING);
         assertThat(store.changeMember("acme", "u2", Role.VIEWER, Role.OWNER)).isEqualTo(Changed.OK);
         assertThat(store.changeMember("acme", "u1", Role.OWNER, null)).isEqualTo(Changed.OK);
-        assertThat(store.members("acme")).containsExactly(new Member("acme", "Acme", "u2", "Bob", null, Role.OWNER));
+        assertThat(store.members("acme"))
+                .containsExactly(new Member("acme", "Acme", "u2", "Bob", null, Role.OWNER, false));
     }
 
     @Test

@@ -28,6 +28,8 @@ final class AccountBodies {
             "Whether the user manages all tenants and users.");
     private static final JsonType OWN_TENANTS = object(ID, NAME, ROLE).list();
     private static final Member EMAIL = optional("email", TEXT, "Only for admins and owners.");
+    private static final Member LOCKED = optional("locked", BOOLEAN,
+            "True if the account is locked. Only for admins and owners.");
 
     static final List<Definition> ALL = List.of(
             new Definition("Role", "What a user can do in a tenant. Each role includes the earlier ones.",
@@ -72,13 +74,16 @@ final class AccountBodies {
                     optional("link", TEXT, "A page of the console that uses it, if the service has a public URL."))),
             new Definition("PasswordReset", "A new password and the code that permits it.",
                     object(required("code", TEXT, ""), PASSWORD)),
-            new Definition("CheckedCode", "A code that resets a password.", object(required("code", TEXT, ""))),
+            new Definition("CheckedCode", "A one-time code.", object(required("code", TEXT, ""))),
             new Definition("ResetAccount", "The account whose password a code sets.",
                     object(required("email", TEXT, "With which the user logs in."))),
             new Definition("Sessions", "The sessions of a user.", object(required("sessions", object(ID,
                     required("client", TEXT, "The program that logged in."), CREATED, EXPIRES,
                     required("current", BOOLEAN, "Whether it sent the request.")).list(), ""))),
             new Definition("UsedInvitation", "An invitation to accept.", object(required("invitation", TEXT, ""))),
+            new Definition("InvitedRole", "What an invitation grants.", object(
+                    required("tenant", object(ID, NAME), ""), ROLE,
+                    optional("document", TEXT, "Missing for the whole tenant."), EXPIRES)),
             new Definition("Accounts", "All users.", object(required("users", ref("Account").list(), ""))),
             new Definition("Tenant", "A tenant, which owns documents.", object(ID, NAME, CREATED,
                     optional("role", ref("Role"), "That of the user who sent the request."),
@@ -97,9 +102,10 @@ final class AccountBodies {
             new Definition("DocumentToken", "A document token.", object(required("token", TEXT, "A JWT."), EXPIRES,
                     ROLE, required("user", object(ID, NAME), ""))),
             new Definition("Members", "The members of a tenant.", object(
-                    required("members", object(ID, NAME, ROLE, EMAIL).list(), ""))),
+                    required("members", object(ID, NAME, ROLE, EMAIL, LOCKED).list(), ""))),
             new Definition("Guests", "Roles in single documents, by user and document.", object(
-                    required("guests", object(ID, NAME, ROLE, EMAIL, required("document", TEXT, "")).list(), ""),
+                    required("guests", object(ID, NAME, ROLE, EMAIL, LOCKED, required("document", TEXT, "")).list(),
+                            ""),
                     required("complete", BOOLEAN, "False if there are more."))),
             new Definition("NewMember", "A user to add to a tenant.", object(
                     required("user", TEXT, "The id of the user."), ROLE)),
@@ -113,7 +119,7 @@ final class AccountBodies {
                     optional("document", TEXT, "Invites a viewer or member to this document only."))),
             new Definition("DocumentMembers", "Who has access to a document, besides the members of its tenant.",
                     object(
-                            required("members", object(ID, NAME, ROLE, EMAIL).list(), ""),
+                            required("members", object(ID, NAME, ROLE, EMAIL, LOCKED).list(), ""),
                             required("invitations", ref("Invitation").list(), "Those that are still valid."),
                             optional("creator", object(ID, NAME),
                                     "Manages the members while they can edit in the tenant."))),

@@ -29,7 +29,7 @@ final class ConsoleBodies {
 
     static final List<Definition> ALL = List.of(
             new Definition("Activity", "The load of the service.", object(required("samples", object(TIME, CONNECTED,
-                    required("documents", INTEGER, "Service documents in memory."),
+                    required("documents", INTEGER, "Documents of both kinds in memory."),
                     required("operations", NUMBER, "Operations per second."),
                     required("p50", NUMBER, "Median of the latency in milliseconds."),
                     required("p99", NUMBER, "99th percentile of the latency in milliseconds."),
@@ -40,9 +40,11 @@ final class ConsoleBodies {
                     object(ID, required("name", TEXT, ""),
                             required("configured", BOOLEAN, "Whether it is set in the configuration."), CONNECTED)
                             .list(),
-                    ""), optional("developmentKey", BOOLEAN, "Whether the development tenant's public key is valid."))),
-            new Definition("Usage", "What a tenant has stored.", object(required("documents", INTEGER, ""),
-                    required("bytes", INTEGER, "Approximately."))),
+                    ""), optional("deleted", object(ID, required("name", TEXT, "")).list(), "Only for administrators."),
+                    optional("developmentKey", BOOLEAN, "Whether the development tenant's public key is valid."))),
+            new Definition("Usage", "What a tenant has stored, in documents of both kinds.",
+                    object(required("documents", INTEGER, ""),
+                            required("bytes", INTEGER, "Approximately."))),
             new Definition("ConnectedClient", "A connection.", object(TENANT, required("document", TEXT, ""), ID,
                     required("user", TEXT, "The name of the user."), required("mode", ref("ConnectionMode"), ""),
                     required("summarizer", BOOLEAN, "Whether it only writes summaries."),
@@ -63,7 +65,7 @@ final class ConsoleBodies {
                     "Absent if the client knows them."),
                     optional("problem", TEXT, "Why the objects are the files of the last summary."))),
             new Definition("LocalFirstDocuments", "The results of a search.", object(required("documents",
-                    object(TENANT, ID).list(), ""), NEXT)),
+                    object(TENANT, ID, CONNECTED).list(), ""), NEXT)),
             new Definition("Operations", "Messages of a document.", object(required("operations", object(
                     SEQUENCE_NUMBER, required("type", ref("MessageType"), ""), TIME,
                     required("length", INTEGER, "Characters of the message."), optional("contents", ANY, ""),

@@ -191,6 +191,9 @@ public final class Routes {
         post("/register", "Creates a user and logs in.", "Registration", 201, "StartedSession");
         post("/login", "Logs in with a password.", "Login", 200, "StartedSession");
         post("/login/code", "Uses the one-time code of an operator.", "OneTimeCode", 200, "StartedSession");
+        add("POST", "/login/code/check", "Checks that code without using it.", ref("CheckedCode"), 200, EMPTY);
+        post("/invitation", "Returns what an invitation grants, without using it.", "UsedInvitation", 200,
+                "InvitedRole");
         post("/login/{provider}", "Starts a login with another service.", "ProviderLogin", 200, "ProviderPage");
         post("/login/complete", "Completes a login with another service.", "CompletedLogin", 200, "StartedSession");
         add("GET", "/callback", "Receives users from other services, and redirects them to their page.",
@@ -297,7 +300,8 @@ public final class Routes {
                 ref("Contents"));
         add("GET", document + "/operations", "Returns at most 100 messages of a document, by default the last ones.",
                 Map.of("after", "Selects the first ones after this sequence number.", "before",
-                        "Only those before this sequence number."),
+                        "Only those before this sequence number.", "whole",
+                        "true to receive the contents of long messages, too."),
                 null, 200, ref("Operations"));
         add("GET", document + "/history", "Returns editing periods of a document.",
                 Map.of("before", "The member next of the previous page."), null, 200, ref("HistoryPage"));
@@ -310,7 +314,7 @@ public final class Routes {
         add("GET", "/local-first", "Searches local-first documents by their id.", search, null, 200,
                 ref("LocalFirstDocuments"));
         add("GET", "/local-first/{tenant}/{document}", "Returns the texts, lists or tables of a local-first document.",
-                Map.of("known", "The sequence number of the contents that the client has."), null, 200,
+                Map.of("known", "The sequence number of the contents that the client has.", "whole", whole), null, 200,
                 ref("Contents"));
         delete("/local-first/{tenant}/{document}", "Deletes a local-first document.");
     }
