@@ -124,7 +124,8 @@ class TextRulesTest {
         Set<String> missing = new TreeSet<>();
         for (Path page : filesEndingWith(".md")) {
             // Other pages also name classes of the JDK and of libraries.
-            boolean all = Stream.of("docs/architecture.md", "core/README.md", "server/README.md").map(ROOT::resolve)
+            boolean all = Stream.of("docs/architecture.md", "core/README.md", "server/README.md", "jvm/README.md",
+                    "service/README.md", "integrations/README.md", "browser/README.md").map(ROOT::resolve)
                     .anyMatch(page::equals);
             Matcher name = CLASS_NAME.matcher(withoutFencedCode(page));
             while (name.find()) {
