@@ -115,7 +115,11 @@ export function openSignedTables<Rows extends { [Name in keyof Rows]: object } =
     options: SignedOptions,
 ): Promise<{ readonly tables: Tables<Rows>; readonly replica: SignedReplica<Tables<Rows>>; readonly session: Session<TableChange> }>;
 
-/** Like `openText`, for a signed text. The presence of the session is not signed. */
+/**
+ * Like `openText`, for a signed text. The presence of the session is not signed.
+ *
+ * The service cannot tell signed tables from a signed text, so opening one as the other gives the alert `badContent` for its entries.
+ */
 export function openSignedText(
     name: string,
     options: SignedOptions,

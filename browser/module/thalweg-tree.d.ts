@@ -219,6 +219,10 @@ export class Tree {
      * identifiers. Each structure to which their handles lead is copied once; handles of parts and attachments stay as they are. Texts lose
      * their pending suggestions and the anchors of comments, and their mentions notify nobody.
      *
+     * A string that names another node by its identifier stays as it is. Copied texts have the same pictures, and comments stay on the
+     * original. Trees, maps, directories, cells, matrices, counters, sets and OR-maps are copied with their content. A handle of the node's
+     * own tree stays as it is.
+     *
      * @param parent gets the copy. Without it, the node must be in an array, and the copy follows it
      * @param key the index in an array, by default its end, or the property or key
      * @throws before anything changes, if a handle leads to something that cannot be copied, such as a queue
@@ -306,7 +310,18 @@ export class TreeView<S = ImplicitFieldSchema> implements Emitter<TreeEvents> {
     dispose(): void;
 }
 
-/** Typed, nested data whose array elements can be moved. Compatible with Fluid's SharedTree. */
+/**
+ * Typed, nested data whose array elements can be moved. Compatible with Fluid's SharedTree.
+ *
+ * The API differs from Fluid's in these points:
+ *
+ * - A handle is the JSON object that `document.resolve` accepts; it has no `get`.
+ * - Undo belongs to the document. There are no revertibles, and `commitApplied` has no `getRevertible`.
+ * - A member that the type does not have is an error in new content, instead of being ignored.
+ * - Use `...items` in place of `TreeArrayNode.spread(items)`, and omit `ValidateRecursiveSchema`.
+ * - `Tree.status` returns strings; `TreeStatus` has them under Fluid's names.
+ * - Fluid's alpha and beta APIs are missing, among them branches and records. A map type views a stored record type.
+ */
 export class SharedTree extends SharedObject<TreeEvents> {
     private constructor();
     static type(): string;

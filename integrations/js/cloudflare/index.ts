@@ -17,7 +17,13 @@ export interface ServiceOptions extends HubOptions {
 
 /** The sync API as a Worker. Its functions can be passed on without the object. */
 export interface Service<Env> {
-    /** The class of the Durable Objects. Export it from the Worker's main module. */
+    /**
+     * The class of the Durable Objects. Export it from the Worker's main module.
+     *
+     * An idle document hibernates while its clients stay connected. A deployment closes the WebSockets, and clients reconnect. The presence
+     * of a vanished client disappears after 30 to 50 seconds. To notice that, a document with two or more clients has an alarm every 18
+     * seconds.
+     */
     readonly Document: new (state: object, env: Env) => object;
     /** Answers `/api/state`, `/api/pull`, `/api/push` and the WebSocket `/ws`, and other paths with 404. */
     readonly fetch: (request: Request, env: Env) => Promise<Response>;

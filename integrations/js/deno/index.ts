@@ -15,7 +15,11 @@ declare const Deno: {
 };
 
 export interface ServiceOptions extends HubOptions {
-    /** The result of `Deno.openKv`. Several processes can share a database. All keys begin with `"thalweg"`. */
+    /**
+     * The result of `Deno.openKv`. Several processes can share a database. All keys begin with `"thalweg"`.
+     *
+     * The presence of a crashed process's clients disappears after 30 seconds.
+     */
     kv: Kv;
     /**
      * The interval in milliseconds at which a document with connected clients looks for events and presence of other

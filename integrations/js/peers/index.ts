@@ -32,7 +32,19 @@ export type Topology = "mesh" | "star" | "gossip";
 
 /** The options of `thalweg/local`, whose `url` is that of the service with the relay, and those of the connections. */
 export interface PeerOptions extends local.TextOptions {
-    /** Which peers connect to each other. By default a mesh up to 12 peers, a star up to 24, and else gossip. */
+    /**
+     * Which peers connect to each other. By default a mesh up to 12 peers, a star up to 24, and else gossip.
+     *
+     * - In a `mesh`, each peer connects to all others, so an edit takes one hop.
+     * - In a `star`, each peer connects to two centres, the writers with the smallest ids. An edit takes up to two hops.
+     * - With `gossip`, the writers form a ring with shortcuts. A writer has up to 10 connections to other writers, and a viewer has two. An
+     *   edit takes several hops.
+     *
+     * In each topology, the writers stay connected when any one peer vanishes, even without the relay. A connection that is interrupted,
+     * for example by a change of network, is restarted after about 5 seconds. Connections are opened and repaired only through the relay.
+     * Without the relay, no peer can join or reload the page, and a connection that was interrupted for more than about 15 seconds stays
+     * closed. The edits of both sides are merged when the relay is back.
+     */
     readonly topology?: Topology | undefined;
     /** STUN and TURN servers. By default there are none, so peers in different networks usually communicate through the relay. */
     readonly iceServers?: readonly IceServer[] | undefined;
@@ -80,7 +92,16 @@ async function open<Contents>(kind: string, name: string, options: PeerOptions):
     return Peers.open(kind, name, options, noFolders, dataChannels(options?.iceServers ?? [], options?.fetchIceServers));
 }
 
-/** Opens a text. Resolves when it has been fetched from an editor, or the relay says that there is none, or the store has it. */
+/**
+ * Opens a text. Resolves when it has been fetched from an editor, or the relay says that there is none, or the store has it.
+ *
+ * If the relay lists writers, but these are silent for 30 seconds, it resolves without them. The session has the usual members:
+ *
+ * - `state` is `online` while the relay or a neighbor is connected.
+ * - For `synced()` and `dirty`, edits count as sent when another writer has them.
+ * - `failed` reports that a peer was disconnected for invalid data (status 400), or that there is neither a relay nor a neighbor.
+ * - The presence of a peer is visible while some path of connections leads to it.
+ */
 export function openText(name: string, options: PeerOptions): Promise<Opened<local.Edit> & { readonly text: TextDocument }> {
     return open("text", name, options);
 }

@@ -98,6 +98,16 @@ export function openingStore<T>({ cache, key, opener }: Request<T>): OpeningStor
  * Returns the store of a service document, which is opened or created for the first listener. Stores with the same client, id
  * and option `store` share it, with the schema and options of the first. It is closed when none of them has a listener and its
  * work is saved. If the document must be loaded again, the store has the new container.
+ *
+ * When the user goes to another document, the hooks that are built on this store act as follows:
+ *
+ * - The previous document stays open until the service has its edits, uploads and images. `thalweg-status` gives back what cannot be saved,
+ *   and shows a value that was being typed.
+ * - A comment that is not sent is kept until the user comes back, and `thalweg-status` shows it.
+ * - The controls of a form are disabled while the next document is opening.
+ * - If the opening fails, `error` is set. The store tries again if the cause is temporary, and otherwise `thalweg-status` explains it.
+ * - If the login has expired, the stored edits of the documents that the user has left are sent as soon as another one connects. Call
+ *   `retry` for the shown one after the login.
  */
 export function documentStore<S extends ContainerSchema>(
     client: ThalwegClient, id: string, schema: S, options: DocumentOptions<S> = {},

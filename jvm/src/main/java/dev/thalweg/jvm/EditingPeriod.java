@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
  * Edits of a document that followed each other without a long pause. A named version without such edits before it is a
  * period without users, whose points are equal. The creation of the document is a period at the point 0, with its creator.
  *
+ * <p>A period ends after two minutes without edits, at a named version, before and after a restore, and at each
+ * multiple of 1,000 in the sequence numbers. Times are those at which the service received the edits, even if users
+ * made them offline.
+ *
  * @param sequenceNumber the point after its last edit
  * @param time           that of its last edit
  * @param from           the point before its first edit

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A part of the history of a document. See {@link ThalwegClient#history(String)}.
  *
+ * <p>Without a limit, a page covers the latest 500 to 1,500 operations, or about 1 MB of them. With a limit, it has
+ * that many periods, unless they cover more than 100,000 operations or 200 MB. A page that ends because of its size
+ * divides its last period. Only the last page has no {@code next}.
+ *
  * @param periods the latest first
  * @param next    the argument {@code before} for the next page, or null if this is the last one
  * @param oldest  the point from which on all points are kept

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * A document that several clients edit. It connects by itself, reconnects when the connection is lost, and sends the edits
  * that were made meanwhile.
  *
+ * <p>If the function of {@link #edit} throws in a local-first document, its edits are reverted before anything is
+ * stored or sent. No user sees them, but the document's history has them together with their reverse.
+ *
  * @param <T> the data types in it
  */
 public interface SharedDocument<T> extends Shared<T> {
@@ -68,12 +71,20 @@ public interface SharedDocument<T> extends Shared<T> {
     /** Returns whether there are edits that the service has not acknowledged, including those of earlier openings. */
     boolean isDirty();
 
-    /** Returns whether edits are rejected, because the user may only read. Without a connection, the last known value. */
+    /**
+     * Returns whether edits are rejected, because the user may only read. Without a connection, the last known value.
+     *
+     * <p>The result is correct when {@code open} returns. If the document comes from an offline store, or the tokens of
+     * a service document are not JWTs, it is correct only once the client has connected.
+     */
     boolean isReadOnly();
 
     /**
      * Returns whether the user may edit a part of the document: it is not {@linkplain #isReadOnly read-only}, and the token
      * is not limited to other parts. A rule may still reject an edit.
+     *
+     * <p>Until a document from an offline store has connected, this method reports the parts that the user could edit
+     * during the last connection.
      *
      * @param part the name in the document's type
      */
@@ -97,6 +108,8 @@ public interface SharedDocument<T> extends Shared<T> {
     /**
      * Adds a listener for edits that the service has rejected. They are no longer in the value, the store and the undo
      * stack then, nor are the later edits that needed them. Local-first documents have no such edits.
+     *
+     * <p>Without a listener, the client logs a warning, and keeps the last 1,000 rejections until one is added.
      *
      * @param listener runs on the client's thread; also receives the rejections for which there was no listener
      */
@@ -222,6 +235,9 @@ public interface SharedDocument<T> extends Shared<T> {
     /**
      * Returns a value that each client has for itself and shows to the others as long as it is connected, such as a selection.
      *
+     * <p>A local-first document stores it as {@code { name, value }} under the id of the peer, and ignores other values
+     * of JavaScript's {@code setPresence}.
+     *
      * @param name the same in all clients
      */
     <V> PresenceValue<V> presence(String name, Codec<V> codec);
@@ -275,6 +291,10 @@ public interface SharedDocument<T> extends Shared<T> {
      * Deletes the edits of a service document that the service has not acknowledged, from the value and from the store. This
      * includes those of earlier openings and those that wait for {@link #onUnsentWork} or a dismissal. Edits that are on their
      * way may still arrive. Earlier edits cannot be undone any more.
+     *
+     * <p>Use it, for example, if the user has become a viewer. With an offline store, it also works offline, and leaves
+     * the edits of other open tabs alone. The document is then loaded again. Without one, the document must be
+     * connected, which a reconnecting client is not yet in {@link #onReadOnlyChanged}.
      *
      * @return completes when the store no longer has them; fails with an {@link IllegalStateException} if the document is
      *         local-first, or has no store and is not connected and {@linkplain #isLocked locked}

@@ -14,6 +14,11 @@ import java.util.Map;
  * <p>A client may be unable to add an object: it may not write, it has no connection, or a rule rejects the object.
  * Loading succeeds then, too. The object is empty, and {@linkplain Container#canEdit accepts no edits} until any client
  * has added it. {@link ContainerEvent.ChannelAttached} announces that.
+ *
+ * <p>In detail, a client cannot add an object if its user is a viewer or a commenter, if the document is locked, or if
+ * a rule whose type lacks the object rejects it. No object is added either if the document is opened by {@code read},
+ * by a projection, or at a point in its history. A tree that has an initial value shows that value instead of being
+ * empty.
  */
 public final class ContainerSchema {
     private final Map<String, ChannelType<?>> objects;

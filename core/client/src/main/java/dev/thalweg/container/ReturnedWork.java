@@ -5,6 +5,18 @@ import java.util.List;
 /**
  * Work that is missing in a document, because the service has rejected it or another user has deleted its place.
  *
+ * <p>If Bob deletes the row that Ada is editing, her edit has no effect, and it is returned with the code
+ * {@code place-deleted}. The deleted place can be a node of a tree, a subdirectory, or a row or column of a matrix. A
+ * data structure, such as the description of a card, counts as deleted with its last handle, even if Ada has dragged
+ * that card and her move is returned.
+ *
+ * <ul>
+ * <li>Text that a user types online is returned in many small pieces, so show the whole list. With a
+ *     {@code typingInterval}, it is returned as one piece when the user pauses.
+ * <li>The work is returned in the tab that sends the edits, which need not be the one that made them.
+ * <li>{@link #edits} has all edits that had no effect, including values that the user has replaced since.
+ * </ul>
+ *
  * @param <T> the type of the document
  */
 public final class ReturnedWork<T> {

@@ -8,6 +8,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * One effect of an edit on a document. The manual's page on rules lists the changes of each data structure. Applications
  * do not implement this interface, which may get more methods.
+ *
+ * <p>These cases complete that list:
+ *
+ * <ul>
+ * <li>The {@code properties} of text and markers lack a well-formed {@code $cell} (see
+ *     docs/specifications/rich-text.md) of up to 1,000 characters, because it is no format. A change of only that key
+ *     is a {@code FORMAT} with equal values. The history and the document in {@code edit.after()} have the key.
+ * <li>Clearing a map and removing a subdirectory, a row or a column is also a {@code REMOVE} for each value in it.
+ * <li>When a tree gets a new object as a field or as its root, each field that differs is also a change. So comparing a
+ *     path of keys with {@code equals} finds every new value of that field. An element of an array, and a JSON object
+ *     in a map or cell, are one value.
+ * <li>When nodes of a tree move, the elements that leave come first, with the paths that they had.
+ * <li>An edit of a node that was removed is {@code OTHER} at the node's last path, because an undo can bring it back.
+ * <li>When the handle of a data structure is stored, its whole content is listed at the new place, and {@code OTHER} at
+ *     its places in other parts.
+ * <li>The changes of a new data structure to which nothing refers are not listed.
+ * </ul>
  */
 public interface Change {
     /** What has happened. */
@@ -38,11 +55,16 @@ public interface Change {
 
     /**
      * Returns the name of the part in the document's type or schema. A data structure behind a handle belongs to each
-     * part that refers to it, and its changes are listed once for each such place. The name is empty for a data
-     * structure that no part has referred to since the service has loaded the document.
+     * part that refers to it, and its changes are listed once for each such place.
+     *
+     * <p>If nothing refers to a data structure any more, its changes are listed at its last place. The name is empty if
+     * that place is unknown. For rules, the service notes these places and keeps them in its summaries, so the name is
+     * empty only if the handle was removed where the service has not noted that, for example before the document was
+     * imported. The history does not read the places from summaries, so there it can be empty for any such structure.
      *
      * <p>The intervals of a collection with the label {@code part:NAME} belong to the part {@code NAME}, if the document
-     * has it. Their path then begins with the part of their string.
+     * has it. Their path then begins with the part and the path of their string, like
+     * {@code ["body", "part:comments", "t1"]}.
      */
     String part();
 

@@ -63,6 +63,10 @@ public final class DocumentObjects {
      * copied once. Handles of parts, of attachments and of the node's own tree stay as they are. Texts lose their pending suggestions
      * and the anchors of comments, and their mentions notify nobody.
      *
+     * <p>A string that names another node by its identifier stays as it is. Copied texts have the same pictures, and
+     * comments stay on the original. Trees, maps, directories, cells, matrices, counters, sets and OR-maps are copied
+     * with their content.
+     *
      * @param insert puts the content into a tree of this document, once
      * @throws IllegalArgumentException before anything changes, if a handle leads to nothing, to a data store, or to a structure that is
      *                                  unreadable, is the application's own, or coordinates clients, like a queue

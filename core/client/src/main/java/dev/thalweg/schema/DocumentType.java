@@ -250,6 +250,10 @@ public final class DocumentType<T> {
          * Returns a tree that has an initial value. All readers, including rules and pages with the generated schema, see
          * that value until the tree's first edit stores it. See {@link SharedTree#initializeOnWrite}.
          *
+         * <p>Until the value is stored, exports and programs without it see no root: {@code root()} throws, and
+         * {@code useTree} returns {@code undefined}. If two first writers had different values, the edits of the later
+         * one are reported as unsent.
+         *
          * @param initial must be the same in all processes, so it cannot contain the present time, for example
          */
         public <V> TypedTree<V> tree(String key, TreeType<V> type, V initial) {

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The key of a field is its stored key or, if no field is stored under it, the name of the record's component.
  *
+ * <p>If a later release of the application has added a type, {@code is} returns false for a node of that type, and
+ * {@code value} throws.
+ *
  * @param <T> the value
  */
 public final class TypedNode<T> {

@@ -10,6 +10,10 @@ import dev.thalweg.dds.tree.internal.UnnamedTypes;
  * A {@link SharedTree} whose root has a {@link TreeType}. The type need not match the whole stored schema: each node is
  * checked when it is read, and each edit is checked against the stored schema.
  *
+ * <p>In a call of {@code edit} of the document, consecutive edits of a tree are one commit, which is much faster than
+ * one for each. Listeners still run after each edit. {@code transaction} makes a commit of its own, which can have
+ * constraints. Its listeners run once, at its end.
+ *
  * @param <T> the value of the root
  */
 public final class TypedTree<T> {

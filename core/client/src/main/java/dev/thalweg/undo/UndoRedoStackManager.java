@@ -189,6 +189,9 @@ public final class UndoRedoStackManager {
      * <p>The undo of an edit that is still pending is a batch of its own. If that throws an exception, the later edits stay undone.
      *
      * <p>A restore in the middle of the step is a step of its own, and the later edits form another one.
+     *
+     * <p>The step keeps all moves in arrays, increments and edits of texts. If another user writes the same key, field
+     * or cell in the middle of the step, the undo goes back to that value.
      */
     public void beginUndoStep() {
         endGroup();

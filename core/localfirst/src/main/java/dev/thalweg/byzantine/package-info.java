@@ -10,6 +10,10 @@
  * <p>If an author signs two entries with the same number, both branches are kept, because honest peers may have built
  * on either. Further entries of that author are accepted for the same reason. The application decides whom to exclude,
  * with the proof of equivocation.
+ *
+ * <p>To edit a signed text at a service, a {@code SignedReplica} with {@code JvmSigner} and {@code JvmSignatures} takes
+ * part in the document through a {@code SignedPeer} and a {@code SyncSession}. Give the replica the name that the
+ * document has at the service.
  */
 /*
  * Such a proof makes SignedReplica rebuild the document once. Naming agents by hash from the beginning would avoid

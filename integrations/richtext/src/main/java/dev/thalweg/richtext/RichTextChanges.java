@@ -29,7 +29,30 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Shows who has changed what in a rich text of a service document. This class needs {@code thalweg-jvm}. */
+/**
+ * Shows who has changed what in a rich text of a service document. This class needs {@code thalweg-jvm}.
+ *
+ * <p>The HTML marks changes as follows:
+ *
+ * <ul>
+ * <li>Inserted or deleted text, mentions, images and rules are in {@code <ins>} or {@code <del>}, with the time of the
+ *     last edit as {@code datetime}.
+ * <li>If an image, a mention or a formula was replaced by another one, the old one is in {@code <del>}, and the new one
+ *     in {@code <ins>}.
+ * <li>If only the formatting, a size or an alignment differs, the content has its new formatting, and is in
+ *     {@code <span data-change="formatted">}. A block image is in such a {@code <div>}.
+ * <li>A whole paragraph, list, item, table, row or cell that was inserted or deleted has {@code data-change="inserted"}
+ *     or {@code "deleted"}, and its content is marked, too.
+ * <li>A paragraph has {@code data-change="formatted"} if it has another type, alignment or list, or if its task was
+ *     checked.
+ * <li>If paragraphs were split or joined, or an empty one was inserted or deleted, the paragraph ends with
+ *     {@code <ins>¶</ins>} or {@code <del>¶</del>}.
+ * </ul>
+ *
+ * <p>Text that was inserted and deleted again between the points is left out. Moved text, and a deletion that was
+ * undone, appear as deleted and inserted. A table has the rows and columns of both points, and empty cells where one of
+ * them had none.
+ */
 public final class RichTextChanges {
     private RichTextChanges() {}
 

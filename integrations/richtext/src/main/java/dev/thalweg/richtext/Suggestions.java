@@ -15,6 +15,20 @@ import java.util.Set;
  * the methods of {@link SharedString} also return the suggested insertions.
  *
  * <p>Call these methods on the thread of the document. Their time grows with the length of the whole text.
+ *
+ * <h2>Results that can surprise users</h2>
+ *
+ * <ul>
+ * <li>The clipboard has a text as if its suggestions were accepted. Cut text keeps its suggestions only when it is
+ *     pasted for the first time, and in the same tab. In another tab or after a reload, it lacks the words that were
+ *     suggested for deletion.
+ * <li>Text that is put into a suggested insertion is declined with it. That includes copied text, even if its original
+ *     has been deleted since, and a URL that a user cuts and pastes there as a hyperlink.
+ * <li>Accepting a suggestion applies exactly that suggestion, even if the text has changed since. If your backend
+ *     directly replaces words that a pending suggestion also replaces, accepting the suggestion joins both, as in "2030
+ *     days". A redline reports that as a {@code difference}, but can have some of your letters in the other side's
+ *     name. So make a counter-offer with {@code Suggestions.by}, or decide first.
+ * </ul>
  */
 public final class Suggestions {
     private Suggestions() {}

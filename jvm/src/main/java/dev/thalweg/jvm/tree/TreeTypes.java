@@ -34,6 +34,22 @@ import org.jspecify.annotations.Nullable;
  * {@link Identifier} and {@link StoredKey}.
  * <li>A data class of Kotlin counts as a record. Its nullable properties are optional fields.
  * </ul>
+ *
+ * <p>With {@code sf = new SchemaFactory(scope)}, these declarations are the same:
+ *
+ * <ul>
+ * <li>{@code record Card(…)}, or another record with {@code TypeName("Card")}, is {@code sf.object("Card", {…})}. A
+ *     sealed interface of records is {@code [Card, Group]}.
+ * <li>{@code List<Card>} is {@code sf.array(Card)}, and {@code Map<String, Card>} is {@code sf.map(Card)}. With
+ *     {@code TypeName("Cards")}, they are {@code sf.array("Cards", Card)}, and {@code sf.map} or {@code sf.record} with
+ *     that name.
+ * <li>The leaves are {@code sf.string}, {@code sf.number}, {@code sf.boolean} and {@code sf.handle}. Reading a number
+ *     throws if it does not fit its Java type.
+ * <li>An optional field is {@code sf.optional(Card)}.
+ * <li>A {@code String} with {@link Identifier} is {@code sf.identifier}. If it is null in a new value, it gets a UUID.
+ * <li>{@code String usual} with {@code StoredKey("default")} is {@code usual: sf.required(sf.string, { key: "default"
+ *     })}.
+ * </ul>
  */
 public final class TreeTypes {
     /* The records by scope and class, so that a recursive record refers to its own type. */

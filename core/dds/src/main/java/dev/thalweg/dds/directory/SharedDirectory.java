@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <li>Fluid's summaries include the writer's pending changes of subdirectories. Thalweg's have only the sequenced
  *     state.
  * </ul>
+ *
+ * <p>A directory that was deleted accepts no edits, even if another one with its name is created later.
  */
 public final class SharedDirectory extends SharedObject<DirectoryOperation, DirectoryEvent> implements Directory {
     /** The channel type. */

@@ -31,6 +31,14 @@ import org.jspecify.annotations.Nullable;
  * <p>An undo or a restore is one batch, which can have 32 MiB. Each filled cell that it restores takes 200 to 280 bytes
  * in addition to its value. A larger undo throws an error with the size and the limit, changes nothing, and stays on
  * the stack.
+ *
+ * <p>The undo of a write puts the previous value back, unless the cell has got another value since, or its row or
+ * column is gone. The undo of an insertion removes the inserted rows or columns that still exist. The undo of a removal
+ * inserts new rows or columns with the latest values of the removed ones. If two users have removed the same row, only
+ * the first removal can be undone.
+ *
+ * <p>The command {@code export --values} and the console show a matrix as {@code rowCount}, {@code colCount} and the
+ * filled {@code cells} as {@code [row, col, value]}.
  */
 public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEvent> {
     /** The channel type. */

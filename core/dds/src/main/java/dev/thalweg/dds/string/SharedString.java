@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * changed or sent then. An empty edit does nothing.
  *
  * <p>Compatible with Fluid's SharedString.
+ *
+ * <p>If two users remove the same text, only the first removal can be undone. Undo does not move intervals back whose
+ * characters were removed, except for the anchors of comments. The undo of formatting restores the properties that this
+ * client saw, and not values that another user had set concurrently.
  */
 public final class SharedString extends SharedObject<StringOperation, StringEvent> {
     /** The channel type, without write options. */

@@ -3,6 +3,9 @@ package dev.thalweg.dds.string;
 /**
  * A feature that a {@link SharedString} always reads, but writes only on request. Fluid's clients close the document
  * when they receive an operation whose option they have not enabled, so enable it in all of them first.
+ *
+ * <p>{@code obliterateRange} removes a range together with the text that other users insert there concurrently.
+ * {@code annotateAdjustRange} changes a number so that concurrent changes add up.
  */
 public enum WriteOption {
     /**

@@ -27,6 +27,9 @@ public interface EventSourced<C, E, S> {
     /**
      * Returns the state after an event. The event may have been created on another node in another state. If this throws for
      * the event of a command, the command fails. If it throws later, the entity closes.
+     *
+     * <p>A failed command changes nothing. A closed entity keeps its events, and a corrected release of the application
+     * continues with them.
      */
     S apply(S state, E event);
 
@@ -38,6 +41,9 @@ public interface EventSourced<C, E, S> {
     /**
      * Returns whether compaction deletes the events that all nodes have, which it does not by default. The events of a node
      * that was restored from an older backup can then no longer be merged, and are {@link #returned}.
+     *
+     * <p>{@link ReplicatedEntity#deleted} says which events are gone. A new node gets an entity's snapshot instead of
+     * its deleted events, and the log of that node names the entity as {@code incomplete}.
      */
     default boolean deletesEvents() {
         return false;
@@ -63,6 +69,10 @@ public interface EventSourced<C, E, S> {
     /** Encodes a state for snapshots. Equal states must have equal encodings. */
     JsonValue writeState(S state);
 
-    /** Decodes the result of {@link #writeState}. */
+    /**
+     * Decodes the result of {@link #writeState}.
+     *
+     * <p>If this cannot read a snapshot, the node computes the state from the events.
+     */
     S readState(JsonValue json) throws ProtocolException;
 }

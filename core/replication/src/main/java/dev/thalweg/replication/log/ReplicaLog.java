@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * works offline. Replicas that have read the same logs have the same document.
  *
  * <p>Only one instance may be open for each replica. If there are two, the second one to commit is rejected and closed.
+ *
+ * <p>A commit shows immediately, and is durable when its {@code Outcome} succeeds. If it fails, open the replica again.
+ * Each instance that commits adds an id of its own to the document.
  */
 /*
  * A commit is visible immediately and is durable when its outcome succeeds. If it fails, it is unknown whether the log

@@ -195,6 +195,15 @@
  *
  * <p>All four check that a reference shows the number of its target. {@code receive} checks the references that they
  * have changed, a redline those with a tracked change, and {@code cleanCopy} all.
+ *
+ * <h2>Results that can surprise users</h2>
+ *
+ * <ul>
+ * <li>A Word file can change a part of a word that others have replaced. Its review reports a conflict, and suggests
+ *     adding the file's letters to the new word.
+ * <li>The same change in two Word files can become one suggestion of the first reviewer, without a conflict. Declining
+ *     it declines it for both.
+ * </ul>
  */
 /*
  * WordFiles calls FileImport for the first file, and Negotiation for later ones if originals are kept. The packages
