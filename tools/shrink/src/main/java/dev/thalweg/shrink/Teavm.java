@@ -57,7 +57,7 @@ final class Teavm {
         build.setCacheDirectory(cache.toString());
         build.setOptimizationLevel(TeaVMOptimizationLevel.ADVANCED);
         build.setObfuscated(!js);
-        // core/README.md says why JavaScript has no runtime checks.
+        // core/teavm.md says why JavaScript has no runtime checks.
         build.setStrict(!js);
         build.setAssertionsRemoved(true);
         build.setJsModuleType(JSModuleType.ES2015);
