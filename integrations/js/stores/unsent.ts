@@ -6,7 +6,13 @@ import { Backlog, SENDING_LIMIT_MILLIS } from "./backlog.js";
 import { StoredWork, type Attempt } from "./stored.js";
 import { trackedWork } from "./work.js";
 
-/** A document whose store has work that the service lacks. */
+/**
+ * A document whose store has work that the service lacks.
+ *
+ * `thalweg-status` has a notice for such work if it cannot be sent. It shows the edits, typed values and unsent comments of a deleted or
+ * withdrawn document, and offers to discard them. After other errors, it offers to try again. For all other work, it asks the user to open
+ * the document.
+ */
 export interface UnsentDocument {
     /** `doc` for a service document; otherwise `text`, `tables`, `list`, `signed-text` or `signed-tables`. */
     readonly kind: string;

@@ -153,6 +153,22 @@ public interface SharedDocument<T> extends Shared<T> {
     /**
      * Uploads an attachment of a service document. Put its handle into a map or a tree.
      *
+     * <p>An attachment that has waited in an offline store already has its handle. If the service then refuses it, the
+     * result depends on the reason:
+     *
+     * <ul>
+     * <li>After a rule's rejection, the attachment is a rejected edit, and the edits that have stored its handle are
+     *     taken back.
+     * <li>After the code 413 or 400, it is reported as unsent, with the {@code path} of its handle and a document that
+     *     can read its bytes. Remove or replace the handle.
+     * <li>After the code 403, 507, 429 for a full quota, or another error three times in a row, it stays in the store.
+     *     It is uploaded again after up to five minutes, and at each opening.
+     * </ul>
+     *
+     * <p>In the last two cases, later edits are sent without the attachment, so {@code readBlob} fails with 404 in
+     * other clients. {@code onStoreFailure} reports the refusal. While the store has the attachment, its author can
+     * still read it, but the document is dirty, {@code synced()} fails and {@code clearStore} needs {@code force}.
+     *
      * @return fails with a {@link ServiceException} that has the reason if the service refuses it, and with an
      *         {@link IllegalStateException} if the document is read-only or local-first
      */
