@@ -11,6 +11,7 @@ import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.server.storage.internal.PrivateFolder;
 import dev.thalweg.server.storage.internal.ReadOnlySqlite;
 import dev.thalweg.server.storage.internal.RefChange;
+import dev.thalweg.server.storage.internal.Renaming;
 import dev.thalweg.server.storage.internal.Segment;
 import dev.thalweg.server.storage.internal.TransactionalStore;
 import dev.thalweg.server.storage.internal.WriteHealth;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SqliteStore
         implements ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
-        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider {
+        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider, Renaming.Store {
     private static final System.Logger LOG = SafeLog.of(SqliteStore.class);
     /* How long a reader waits for a service, which commits every second. */
     private static final long COMMIT_NANOS = 10_000_000_000L;
@@ -457,6 +458,12 @@ public final class SqliteStore
     @Override
     public boolean rewrite(LogRewrite rewrite) throws StoreException {
         return writer().change(writing -> writing.rewrite(rewrite));
+    }
+
+    /** Not API. */
+    @Override
+    public void rename(List<Renaming> renamings) throws StoreException {
+        var _ = writer().change(writing -> writing.rename(renamings));
     }
 
     /** Not API. */

@@ -7,6 +7,7 @@ import dev.thalweg.server.storage.StoreWrite.SetRef;
 import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.server.storage.internal.RefChange;
+import dev.thalweg.server.storage.internal.Renaming;
 import dev.thalweg.server.storage.internal.Segment;
 import dev.thalweg.server.storage.internal.SqlFeeds;
 import dev.thalweg.storage.GitObject;
@@ -258,6 +259,17 @@ final class SqliteWriter {
                 statement.executeUpdate("DELETE FROM document WHERE key = " + key);
             }
             documents.remove(document);
+            return true;
+        });
+    }
+
+    /** See {@link Renaming.Store#rename}. Returns true. */
+    boolean rename(List<Renaming> renamings) throws StoreException {
+        return change("rename " + renamings.getFirst().document(), () -> {
+            for (Renaming renaming : renamings) {
+                renaming.make(connection);
+                documents.remove(renaming.document());
+            }
             return true;
         });
     }

@@ -4,6 +4,8 @@ import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.StoreWrite.Create;
 import dev.thalweg.server.storage.StoreWrite.Put;
 import dev.thalweg.server.storage.StoreWrite.SetRef;
+import dev.thalweg.server.storage.internal.Feeds;
+import dev.thalweg.server.storage.internal.Renaming;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
@@ -84,6 +86,9 @@ public final class DocumentStoreContract {
             cases.add(new Case("replaces a log by later messages", managed(DocumentStoreContract::replacesLogs)));
             cases.add(new Case("deletes objects unless there is a new commit",
                     managed(DocumentStoreContract::deletesObjects)));
+        }
+        if (Renaming.Store.class.isAssignableFrom(type)) {
+            cases.add(new Case("renames documents", managed(DocumentStoreContract::renames)));
         }
         return cases;
     }
@@ -238,6 +243,35 @@ public final class DocumentStoreContract {
         fails("", () -> store.write(List.of(new Put(a, List.of(SECOND)))));
         store.write(List.of(create(a), append(a, 1, 1)));
         same(List.of(1), numbers(store.messages(a, 0, 99, 99)));
+    }
+
+    private static void renames(ManagedStore store, DocumentKey a, DocumentKey b) throws StoreException {
+        Renaming.Store renaming = (Renaming.Store) store;
+        DocumentKey c = new DocumentKey(a.tenantId(), "c");
+        DocumentKey taken = new DocumentKey(a.tenantId(), "taken");
+        store.write(List.of(create(a), create(b), create(taken), append(a, 1, 5)));
+        String latest = store.ref(a, "a");
+        fails("", () -> renaming.rename(List.of(new Renaming(a, "c"), new Renaming(b, "taken"))));
+        same(null, store.header(c));
+        List<Feeds.Entry> known = poll(store, a, List.of());
+        same(List.of(), poll(store, a, known));
+
+        renaming.rename(List.of(new Renaming(a, "c"), new Renaming(new DocumentKey(a.tenantId(), "none"), "d")));
+        same(List.of("a"), poll(store, a, List.of()).stream().map(Feeds.Entry::id).toList());
+        same(null, store.header(a));
+        same(List.of(1, 2, 3, 4, 5), numbers(store.messages(c, 0, 99, 99)));
+        same(FIRST, store.object(c, FIRST.id()));
+        same(Map.of("c", latest), store.refs(c));
+        fails("", () -> store.write(List.of(append(a, 6, 6))));
+        store.write(List.of(create(a), append(a, 1, 1)));
+        same(List.of(1), numbers(store.messages(a, 0, 99, 99)));
+        same(5, head(store, c));
+    }
+
+    private static List<Feeds.Entry> poll(ManagedStore store, DocumentKey any, List<Feeds.Entry> handled)
+            throws StoreException {
+        return ((Feeds.Store) store).feeds().poll(new Feeds.Poll(any.tenantId(), "feed", "consumer", handled, "", 0,
+                false, 0, System.currentTimeMillis())).entries();
     }
 
     private static void deletesMessages(ManagedStore store, DocumentKey a, DocumentKey b) throws StoreException {

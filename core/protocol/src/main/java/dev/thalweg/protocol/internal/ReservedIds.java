@@ -22,6 +22,8 @@ public final class ReservedIds {
     public static final String INTERNAL = RESERVED + "internal:";
     /** The prefix of the documents that keep the Word files that were received and sent. */
     public static final String FILES = RESERVED + "files:";
+    /** The prefix of the documents of lost rows, of which an id can have many. Nothing opens them. */
+    public static final String LOST = RESERVED + "lost:";
 
     private static final String[] PREFIXES = {INTERNAL, FILES};
 

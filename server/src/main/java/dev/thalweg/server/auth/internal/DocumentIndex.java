@@ -7,21 +7,24 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.LostDocuments;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Tells which documents a service has. Blocks. */
 public record DocumentIndex(DocumentStore store, SharedJournal journal) {
     /* How many ids are read at once to pass the reserved ones, which follow each other. */
     private static final int RESERVED_PAGE = 5000;
 
-    /** Returns the documents that can be beside a shared one, and are deleted with it. */
-    public static List<DocumentKey> beside(DocumentKey shared) {
-        return ReservedIds.beside(shared.documentId()).stream().map(id -> new DocumentKey(shared.tenantId(), id))
-                .toList();
+    /** Returns the documents that are deleted with a shared one: those that can be beside it, and its lost ones. */
+    public static List<DocumentKey> beside(ManagedStore store, DocumentKey shared) throws StoreException {
+        return Stream.concat(
+                ReservedIds.beside(shared.documentId()).stream().map(id -> new DocumentKey(shared.tenantId(), id)),
+                LostDocuments.of(store, shared).stream()).toList();
     }
 
     /** Returns whether a local-first document exists. */

@@ -1,7 +1,9 @@
 package dev.thalweg.server.internal.session;
 
+import dev.thalweg.protocol.internal.ConnectError;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Connects clients to service documents, in this process or in others. Thread-safe. */
 public interface DocumentHost {
@@ -29,6 +31,11 @@ public interface DocumentHost {
      * @param millis time over which this is distributed evenly, document by document
      */
     CompletableFuture<Void> stop(String reason, long millis);
+
+    /** Returns why it loads no documents at all, as on a standby, or null. */
+    default @Nullable ConnectError refusal() {
+        return null;
+    }
 
     /** Returns whether the edits of a document are committed elsewhere before they are stored. */
     default boolean writesThrough(DocumentKey key) {

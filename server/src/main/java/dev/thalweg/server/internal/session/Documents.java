@@ -136,7 +136,8 @@ public final class Documents implements DocumentHost {
         }
     }
 
-    private @Nullable ConnectError refusal() {
+    @Override
+    public @Nullable ConnectError refusal() {
         return stopping ? STOPPING : standby;
     }
 

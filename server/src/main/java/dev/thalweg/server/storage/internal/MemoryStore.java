@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps documents in memory until the process ends. */
-public final class MemoryStore implements ManagedStore, Feeds.Store, RefChange.Store, LogRewrite.Store {
+public final class MemoryStore implements ManagedStore, Feeds.Store, RefChange.Store, LogRewrite.Store, Renaming.Store {
     private static final class Document {
         final double created;
         final List<LoggedMessage> messages = new ArrayList<>();
@@ -236,6 +236,23 @@ public final class MemoryStore implements ManagedStore, Feeds.Store, RefChange.S
             bytes -= ENTRY + object.body().length;
         }
         return true;
+    }
+
+    @Override
+    public synchronized void rename(List<Renaming> renamings) throws StoreException {
+        List<Renaming> existing = renamings.stream().filter(each -> documents.containsKey(each.document())).toList();
+        for (Renaming renaming : existing) {
+            if (documents.containsKey(renaming.target())) {
+                throw new StoreException("document " + renaming.target() + " exists already");
+            }
+        }
+        for (Renaming renaming : existing) {
+            Document document = Objects.requireNonNull(documents.remove(renaming.document()));
+            document.refs.put(renaming.newId(),
+                    Objects.requireNonNull(document.refs.remove(renaming.document().documentId())));
+            documents.put(renaming.target(), document);
+            feeds.changed(renaming.document());
+        }
     }
 
     @Override

@@ -39,10 +39,11 @@ final class DeleteCommand extends AdminCommand {
             Set<DocumentKey> localFirst = LocalFirstDeletion.run(from.journal(), documents);
             List<DocumentKey> deleted = new ArrayList<>();
             for (DocumentKey document : documents) {
-                for (DocumentKey beside : DocumentIndex.beside(document)) {
-                    from.documents().delete(beside);
+                boolean existed = false;
+                for (DocumentKey beside : DocumentIndex.beside(from.documents(), document)) {
+                    existed |= from.documents().delete(beside);
                 }
-                boolean existed = from.documents().delete(document);
+                existed |= from.documents().delete(document);
                 existed |= localFirst.contains(document);
                 System.out.println((existed ? "Deleted " : "There is no document ") + document);
                 missing += existed ? 0 : 1;

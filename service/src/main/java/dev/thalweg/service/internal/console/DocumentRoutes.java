@@ -134,7 +134,7 @@ final class DocumentRoutes {
     }
 
     private void deleteBeside(DocumentKey shared) throws AccountException, StoreException {
-        for (DocumentKey document : DocumentIndex.beside(shared)) {
+        for (DocumentKey document : DocumentIndex.beside(store, shared)) {
             if (store.header(document) != null) {
                 closeAndDelete(document);
             }

@@ -8,6 +8,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.internal.ConnectError;
 import dev.thalweg.protocol.internal.ReservedIds;
+import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.internal.http.rest.AuthoredContent;
 import dev.thalweg.server.internal.http.rest.DocumentStorage;
 import dev.thalweg.server.internal.http.rest.LockCall;
@@ -25,8 +26,10 @@ import dev.thalweg.server.storage.internal.Commits;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.server.storage.internal.LogRewrite;
+import dev.thalweg.server.storage.internal.LostDocuments;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectBatches;
+import dev.thalweg.server.storage.internal.Renaming;
 import dev.thalweg.storage.GitCommit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -66,24 +69,76 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
     JsonObject erase(DocumentKey key, int point, int latest) throws Refusal, StoreException, ProtocolException {
         JsonObject result = ask(key, JsonObject.of(POINT, JsonValue.of(point), ALL, JsonValue.of(point >= latest)));
         // Not in the rewrite, during which the document is closed.
-        return purge(List.of(key, deleteFiles(key)), result);
+        List<DocumentKey> erased = new ArrayList<>(List.of(key, deleteFiles(key)));
+        erased.addAll(deleteLost(key));
+        return purge(erased, result);
+    }
+
+    /**
+     * Deletes the documents of lost rows that had an id, which precede each point of its history.
+     *
+     * @return the keys to {@linkplain #purge(List, JsonObject) purge}; none if it has no such documents
+     */
+    List<DocumentKey> deleteLost(DocumentKey shared) throws Refusal, StoreException {
+        if (!(documents.store() instanceof ManagedStore store)) {
+            return List.of();
+        }
+        List<DocumentKey> lost = LostDocuments.of(store, shared);
+        if (lost.isEmpty()) {
+            return List.of();
+        }
+        // Attachments keep the id that their document had when they were stored.
+        List<DocumentKey> owners = new ArrayList<>(DocumentIndex.beside(store, shared));
+        owners.add(shared);
+        overwrite(store, lost);
+        return owners;
+    }
+
+    /** Moves a document and those beside it to ids of {@link LostDocuments}, and returns its new id. Tokens stay valid. */
+    public String moveLost(DocumentKey shared) throws Refusal, StoreException, InterruptedException {
+        ConnectError refusal = host.refusal();
+        if (refusal != null) {
+            // Another service may have it open.
+            throw new Refusal(refusal.code(), refusal.message());
+        }
+        if (!(documents.store() instanceof Renaming.Store store)) {
+            throw new Refusal(501, "The store of this service cannot rename its documents");
+        }
+        List<Renaming> renamings = LostDocuments.renamings(shared, (long) documents.now());
+        close(renamings);
+        store.rename(renamings);
+        // A client may have connected meanwhile.
+        close(renamings);
+        return renamings.getFirst().newId();
+    }
+
+    private void close(List<Renaming> renamings) throws Refusal, InterruptedException {
+        for (Renaming renaming : renamings) {
+            Management.await(host.close(renaming.document(), DELETED));
+        }
     }
 
     /* The stored Word files have the erased text, too. Returns the key of their document. */
     private DocumentKey deleteFiles(DocumentKey shared) throws Refusal, StoreException {
         DocumentKey key = new DocumentKey(shared.tenantId(), ReservedIds.FILES + shared.documentId());
         if (documents.store() instanceof ManagedStore store && store.header(key) != null) {
-            try {
-                delete(store, key);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new StoreException("interrupted", e);
-            }
-            if (store instanceof LogRewrite.Store files) {
-                files.overwriteJournals();
-            }
+            overwrite(store, List.of(key));
         }
         return key;
+    }
+
+    private void overwrite(ManagedStore store, List<DocumentKey> keys) throws Refusal, StoreException {
+        try {
+            for (DocumentKey key : keys) {
+                delete(store, key);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoreException("interrupted", e);
+        }
+        if (store instanceof LogRewrite.Store files) {
+            files.overwriteJournals();
+        }
     }
 
     /** Closes a service document and deletes it, without those beside it. */
@@ -102,7 +157,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
     /** Does the same for several documents. */
     public JsonObject purge(List<DocumentKey> keys, JsonObject response) throws StoreException {
         int retained = 0;
-        for (DocumentKey key : keys) {
+        for (DocumentKey key : new LinkedHashSet<>(keys)) {
             retained += ExternalBlobs.of(documents.store()).purge(key.tenantId(), key.documentId());
         }
         return retained == 0 ? response : response.with("retainedAttachments", JsonValue.of(retained));
@@ -130,7 +185,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
                 break;
             }
             if (replaceUser(store, key, arguments, failed)) {
-                changed.add(ReservedIds.shared(key.documentId()));
+                changed.add(LostDocuments.formerId(ReservedIds.shared(key.documentId())));
             }
             if (System.nanoTime() - end > 0 || page.size() == PAGE && key.equals(page.getLast())) {
                 next = key.documentId();

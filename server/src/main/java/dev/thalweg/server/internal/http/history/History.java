@@ -102,6 +102,15 @@ public final class History {
 
     private JsonObject perform(HistoryRequest request, DocumentKey key, TokenClaims caller, JsonObject arguments,
             RestoreMemory memory) throws Refusal, ProtocolException, StoreException {
+        if (request == HistoryRequest.ERASE && arguments.size() == 0 && documents.store().header(key) == null) {
+            // The row that has got the key of a lost one need not have a document yet.
+            List<DocumentKey> lost = erasures.deleteLost(key);
+            if (!lost.isEmpty()) {
+                return erasures.purge(lost, JsonObject.builder().put("oldest", 0)
+                        .put("deletedVersions", new JsonArray(List.of())).put("retainedEntries", JsonObject.EMPTY)
+                        .build());
+            }
+        }
         // A link brings the document up to date, so it comes before the latest point is read.
         LinkedParts link = request.restores() ? link(key) : LinkedParts.NONE;
         StoredHistory source = source(key, documents.limits().oldest(key, caller.scopes()));

@@ -22,6 +22,7 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.Feeds;
 import dev.thalweg.server.storage.internal.LogRewrite;
+import dev.thalweg.server.storage.internal.LostDocuments;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,7 +182,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
     private JsonObject delete(DocumentKey key) throws Refusal, StoreException, IOException, InterruptedException {
         ManagedStore store = managed();
         boolean localFirst = index.hasLocalFirst(key);
-        if (store.header(key) == null && !localFirst) {
+        if (store.header(key) == null && !localFirst && LostDocuments.of(store, key).isEmpty()) {
             throw missing(key);
         }
         authority.revoke(Revocation.Target.everybody(key.tenantId(), key.documentId()));
@@ -198,7 +199,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
 
     private void deleteBeside(ManagedStore store, DocumentKey shared)
             throws Refusal, StoreException, InterruptedException {
-        for (DocumentKey key : DocumentIndex.beside(shared)) {
+        for (DocumentKey key : DocumentIndex.beside(store, shared)) {
             if (store.header(key) != null) {
                 history.erasures().delete(store, key);
             }
@@ -207,14 +208,14 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
 
     /* A repetition finds no document, but the keys of its attachments. */
     private JsonObject erase(DocumentKey key) throws Refusal, StoreException, IOException, InterruptedException {
-        if (managed().header(key) != null || index.hasLocalFirst(key)) {
+        List<DocumentKey> beside = DocumentIndex.beside(managed(), key);
+        if (managed().header(key) != null || index.hasLocalFirst(key) || !LostDocuments.of(managed(), key).isEmpty()) {
             var _ = delete(key);
         }
         if (store() instanceof LogRewrite.Store files) {
             files.overwriteJournals();
         }
-        return history.erasures().purge(
-                Stream.concat(Stream.of(key), DocumentIndex.beside(key).stream()).toList(), JsonObject.EMPTY);
+        return history.erasures().purge(Stream.concat(Stream.of(key), beside.stream()).toList(), JsonObject.EMPTY);
     }
 
     private AttachmentRemoval removal() throws Refusal {

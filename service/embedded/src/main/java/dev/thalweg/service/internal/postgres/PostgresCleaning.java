@@ -5,6 +5,7 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.RefChange;
+import dev.thalweg.server.storage.internal.Renaming;
 import dev.thalweg.server.storage.internal.Segment;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -57,6 +58,17 @@ final class PostgresCleaning {
         } catch (SQLException e) {
             throw new StoreException("cannot " + what + ": " + e.getMessage(), e);
         }
+    }
+
+    /* The keys of attachments keep the former id as their owner, whose erasure thus finds them. */
+    void rename(List<Renaming> renamings) throws StoreException {
+        var _ = change("rename " + renamings.getFirst().document(), connection -> {
+            for (Renaming renaming : renamings) {
+                renaming.make(connection);
+            }
+            return true;
+        });
+        renamings.forEach(renaming -> ownership.forget(renaming.document()));
     }
 
     int deleteMessages(DocumentKey document, int before, int limit) throws StoreException {

@@ -15,6 +15,7 @@ import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.server.storage.internal.RefChange;
+import dev.thalweg.server.storage.internal.Renaming;
 import dev.thalweg.server.storage.internal.Segment;
 import dev.thalweg.server.storage.internal.TransactionalStore;
 import dev.thalweg.server.storage.internal.WriteHealth;
@@ -41,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresStore
         implements FencedStore, ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
-        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider, ObjectBatches.Store, ExternalBlobs.Store {
+        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider, ObjectBatches.Store, ExternalBlobs.Store,
+        Renaming.Store {
     /* Shorter than the time that a service takes to stop, so that it can report operations that were not stored. */
     private static final long PATIENCE_MILLIS = WriteHealth.PATIENCE_MILLIS;
     private static final String KEY = "(SELECT key FROM document WHERE tenant = ? AND id = ?)";
@@ -330,6 +332,11 @@ public final class PostgresStore
         } catch (SQLException e) {
             throw new StoreException("cannot delete " + document + ": " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public void rename(List<Renaming> renamings) throws StoreException {
+        cleaning.rename(renamings);
     }
 
     @Override
