@@ -201,13 +201,33 @@ public final class RowLink {
 
     /**
      * Confirms that documents may have some attributes as plain text, and with them their history and their backups. A
-     * link does not start with an attribute that its column may encrypt: one with a {@code @ColumnTransformer}, or with a
-     * converter to a string or to bytes. Enums and booleans are exempt.
+     * link does not start with an attribute that its column may encrypt: one with a {@code @ColumnTransformer}, a
+     * converter to a string or to bytes, a {@code UserType}, a {@code JdbcType} or
+     * {@code JavaType} that is not Hibernate's, or a {@code @Formula} or {@code @Subselect} that calls a function whose
+     * name has "decrypt". Enums and booleans are exempt.
      *
      * @param paths of components or texts. That of a list or a nested record includes everything in it
      */
     public RowLink allowPlainText(String... paths) {
         return with(copy -> copy.plainText.addAll(List.of(paths)));
+    }
+
+    /**
+     * Confirms that all users of a document may see and edit what some filters, loaders or callbacks hide from the rest of
+     * the application. A link selects the columns itself, so it does not start with one of these that is not named here:
+     *
+     * <ul>
+     * <li>A {@code @Filter} or {@code @FilterJoinTable} of a linked entity or collection, unless it is
+     * {@code autoEnabled}, or {@link #tenantAttribute} replaces it. That of a subclass always counts.
+     * <li>An {@code @SQLSelect} or {@code @HQLSelect}, whose name is like {@code Customer} or {@code Customer.notes}.
+     * <li>The {@code onLoad} of an interceptor, or a {@code @PostLoad} method, whose name is like {@code Customer.mask}.
+     * If the entity has a transient field, such a method only causes a warning.
+     * </ul>
+     *
+     * <p>No filter can depend on the user, because all users of a row share one document.
+     */
+    public RowLink allowBypassing(String... names) {
+        return with(copy -> copy.bypassed.addAll(List.of(names)));
     }
 
     /**
@@ -291,6 +311,8 @@ public final class RowLink {
      * is rejected if its entity has that attribute with another tenant. For other entities, the check of
      * {@link #allowReference} must compare the tenant itself, with {@code write.tenantId()}.
      *
+     * <p>It replaces a {@code @Filter} of the root that only tests this attribute's column, also on the children.
+     *
      * @param attribute of the root entity, such as {@code tenant} or {@code organization.id}
      */
     public RowLink tenantAttribute(String attribute) {
@@ -304,8 +326,11 @@ public final class RowLink {
      * <p>Set the tenant, run the work, and reset the tenant. Polls have no {@code Authentication}. If both methods of
      * your {@link Rows} filter by {@code tenantId()}, pass {@code (tenant, work) -> work.run()}.
      *
-     * <p>A scope cannot enable Hibernate's {@code @Filter}. If the root has one that takes a number, a text or a UUID,
-     * the link also needs {@link #tenantAttribute}.
+     * <p>A scope cannot enable Hibernate's {@code @Filter}. If one selects the tenant, the link also needs
+     * {@link #tenantAttribute}.
+     *
+     * <p>The document of a lost row is {@linkplain #deleteDocument moved away} only if Hibernate's tenant identifiers are
+     * the ids of the tenants.
      *
      * @param scope gets the id of the tenant and the transaction, which it must run on the calling thread
      */
@@ -421,7 +446,10 @@ public final class RowLink {
 
     /**
      * Deletes the document of a row with its comments and history, and waits for that. The row is not changed. Call it
-     * after a row was deleted for good: another row with the same key would otherwise get this document.
+     * after a row was deleted for good: another row with the same key can otherwise get this document.
+     *
+     * <p>If Hibernate generates that key again, as after a restore of the tables, the link moves the earlier document to a
+     * reserved id. This method and {@link #eraseHistory} also delete what was moved.
      *
      * <p>While the root row is missing, edits are rejected and forms close with 403. The link never deletes the
      * document by itself, because a job may delete a row and insert it again. With open-in-view, this call needs a

@@ -3,8 +3,10 @@ package dev.thalweg.spring.rollouts;
 import static dev.thalweg.spring.internal.rows.Edits.rejection;
 import static dev.thalweg.spring.internal.rows.Edits.result;
 import static dev.thalweg.spring.internal.rows.Edits.save;
+import static dev.thalweg.spring.internal.rows.Edits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.embedded.EmbeddedService;
@@ -19,9 +21,13 @@ import dev.thalweg.schema.TypedTree;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.internal.session.WriteThrough;
 import dev.thalweg.spring.RowLink;
+import dev.thalweg.spring.internal.rows.LinkMarks;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,10 +42,13 @@ class ForeignRefreshTest {
     private static final DocumentType<Page> TYPE = DocumentType.of(parts -> new Page(
             parts.tree("form", TreeTypes.of("shop", Form.class)), parts.object("notes", SharedString.TYPE)));
 
+    private static ThalwegClient otherRelease(EmbeddedService service, String parts) {
+        return service.client(new DocumentAccess("acme", JsonObject.of("id", JsonValue.of("other")),
+                List.of(Scopes.READ, Scopes.WRITE, Scopes.MANAGE, WriteThrough.REFRESH, "linked:" + parts)));
+    }
+
     private static SharedDocument<Page> refresher(EmbeddedService service, String parts) {
-        return result(service.client(new DocumentAccess("acme", JsonObject.of("id", JsonValue.of("other")),
-                List.of(Scopes.READ, Scopes.WRITE, Scopes.MANAGE, WriteThrough.REFRESH, "linked:" + parts)))
-                .openExisting("item-1", TYPE));
+        return result(otherRelease(service, parts).openExisting("item-1", TYPE));
     }
 
     @Test
@@ -56,6 +65,39 @@ class ForeignRefreshTest {
                 assertThat(title).isEqualTo(part);
             });
         }
+    }
+
+    @Test
+    void aTextThatOnlyTheOtherReleaseLinksTakesNoWordsUntilThisOneIsAlone(@TempDir Path folder) {
+        Installation installation = new Installation();
+        RowLink link = RowLink.of("item-", TYPE, Form.class, Release.Item.class);
+        var marked = DocumentType.of(parts -> parts.object(LinkMarks.PART, SharedMap.TYPE));
+        installation.application(folder, 0).withBean(RowLink.class, () -> link).run(context -> {
+            installation.sql.update("insert into item (id, version, title, due) values (1, 0, 'Pump', '2030-05-06')");
+            EmbeddedService service = context.getBean(EmbeddedService.class);
+            var page = result(service.client("ada").openExisting(link.prepare(1).orElseThrow(), TYPE));
+            save(page, parts -> parts.form().root().set("title", "Valve"));
+            try (var other = result(otherRelease(service, "form:tree,notes:text").openExisting("item-1", marked))) {
+                save(other, marks -> marks.set("notes", JsonValue.of("text")));
+            }
+            assertThat(rejection(page, parts -> parts.notes().insertText(0, "Quiet"))).contains("must be reloaded");
+
+            List<String> warnings = new CopyOnWriteArrayList<>();
+            Logger log = Logger.getLogger(RowLink.class.getName());
+            log.setLevel(Level.WARNING);
+            log.setFilter(entry -> warnings.add(entry.getMessage()));
+            try {
+                link.refresh(1);
+                soon().until(() -> result(service.client("bob").read("item-1", marked, marks -> !marks.has("notes"))));
+            } finally {
+                log.setFilter(null);
+                log.setLevel(null);
+            }
+            assertThat(warnings).anyMatch(line -> line.contains("text notes") && line.contains("reach no column"));
+            save(page, parts -> parts.notes().insertText(0, "Quiet"));
+            String notes = result(service.client("bob").read("item-1", TYPE, parts -> parts.notes().getText()));
+            assertThat(notes).isEqualTo("Quiet");
+        });
     }
 
     @Test

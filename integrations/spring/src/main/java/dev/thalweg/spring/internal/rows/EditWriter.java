@@ -79,7 +79,7 @@ final class EditWriter {
         Set<String> texts = tree.texts.edited(all);
         boolean linked = !changes.isEmpty() || !texts.isEmpty();
         LinkedScope author = LinkedScope.in(submission.claims().scopes());
-        String unwritten = unwrittenPart(all, author);
+        String unwritten = unwrittenPart(all, author, batch.replica().container());
         int release = tree.documents.schema().release();
         if (batch.release() > release && (linked || unwritten != null)) {
             // It may have components or texts that this instance would not write.
@@ -131,10 +131,13 @@ final class EditWriter {
     }
 
     /* Returns an edited part that the author's release may link, and that this one would not write in the same way. */
-    private @Nullable String unwrittenPart(List<Change> changes, LinkedScope author) {
+    private @Nullable String unwrittenPart(List<Change> changes, LinkedScope author, Container container) {
+        // A page without the tag names no parts. The next refresh of a release that links the text would drop its words.
+        List<String> marked = tree.marks.onlyDeclared(container);
         return changes.stream()
                 .filter(change -> change.kind() != Change.Kind.INTERVAL && change.kind() != Change.Kind.SCHEMA)
-                .map(Change::part).distinct().filter(part -> author.expectsInVain(part, tree.texts.scope)).findFirst()
+                .map(Change::part).distinct()
+                .filter(part -> author.expectsInVain(part, tree.texts.scope) || marked.contains(part)).findFirst()
                 .orElseGet(() -> tree.texts.editedUnknown(changes));
     }
 

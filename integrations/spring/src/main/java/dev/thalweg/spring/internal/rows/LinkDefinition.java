@@ -76,6 +76,7 @@ public final class LinkDefinition {
     public final Map<String, TextFormat> texts = new HashMap<>();
     public final Set<String> simplified = new HashSet<>();
     public final Set<String> plainText = new HashSet<>();
+    public final Set<String> bypassed = new HashSet<>();
     public final List<Hook<?>> hooks = new ArrayList<>();
     public @Nullable Function<Authentication, Authentication> author;
     public boolean encodesKeys;
@@ -106,6 +107,7 @@ public final class LinkDefinition {
         copy.texts.putAll(texts);
         copy.simplified.addAll(simplified);
         copy.plainText.addAll(plainText);
+        copy.bypassed.addAll(bypassed);
         copy.hooks.addAll(hooks);
         copy.author = author;
         copy.encodesKeys = encodesKeys;

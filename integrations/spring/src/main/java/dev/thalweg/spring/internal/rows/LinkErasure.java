@@ -6,6 +6,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.LostDocuments;
 import dev.thalweg.spring.internal.rows.refresh.Polls;
 import dev.thalweg.spring.internal.rows.refresh.Refresher;
 import java.util.ArrayList;
@@ -30,8 +31,8 @@ record LinkErasure(ManagedStore store, Refresher refresher, Polls polls) {
         int failures = 0;
         int documents = 0;
         try (ThalwegClient client = refresher.client(prefix)) {
-            for (List<DocumentKey> page = after(prefix, prefix); !page.isEmpty(); page = after(page.getLast(),
-                    prefix)) {
+            for (List<DocumentKey> page = withLost(after(prefix, prefix), prefix); !page.isEmpty(); page = after(
+                    page.getLast(), prefix)) {
                 for (DocumentKey document : page) {
                     try {
                         var _ = refresher.removeUnlinked(polls.form(document), texts);
@@ -50,6 +51,24 @@ record LinkErasure(ManagedStore store, Refresher refresher, Polls polls) {
                     + " documents keep their history. " + String.join("; ", named)));
         }
         return documents;
+    }
+
+    /* Puts the ids that only documents of lost rows have before the first page. */
+    private List<DocumentKey> withLost(List<DocumentKey> first, DocumentKey prefix) {
+        try {
+            List<DocumentKey> page = new ArrayList<>();
+            for (String id : LostDocuments.startingWith(store, prefix).stream()
+                    .map(lost -> LostDocuments.formerId(lost.documentId())).distinct().toList()) {
+                DocumentKey former = new DocumentKey(prefix.tenantId(), id);
+                if (store.header(former) == null) {
+                    page.add(former);
+                }
+            }
+            page.addAll(first);
+            return page;
+        } catch (StoreException e) {
+            throw Refresher.unavailable(e);
+        }
     }
 
     private List<DocumentKey> after(DocumentKey last, DocumentKey prefix) {

@@ -108,6 +108,14 @@ public final class LinkMarks {
         return marks;
     }
 
+    /** Returns the texts that another release has linked, and that this one only declares. A refresh can end that. */
+    public List<String> onlyDeclared(Container container) {
+        return declared.stream()
+                .filter(part -> table.texts.keySet().stream().noneMatch(text -> text.name().equals(part))
+                        && container.initialObjects().get(part) instanceof SharedString && wasLinked(container, part))
+                .toList();
+    }
+
     /** Returns whether a document needs no {@link #update}. One without texts needs the part only for unlinked fields. */
     public boolean isCurrent(Container container, boolean alone) {
         return read(container).equals(wanted(container, alone)) && (exist(container)

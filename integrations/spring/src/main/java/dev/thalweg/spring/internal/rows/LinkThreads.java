@@ -24,6 +24,8 @@ public final class LinkThreads {
     public final ExecutorService refreshes = pool(3);
     /** For the refreshes that the application asks for. A job's thousands must not delay those of open forms. */
     final ExecutorService requests = pool(1);
+    /** Looks for the documents of new rows. */
+    final ExecutorService insertions = pool(1);
     /** Limits how many of the {@link #calls} are in a transaction. */
     public final ConnectionLimits connections;
     /** Watches the {@link #calls} that have committed, and still have their connection. */
@@ -49,7 +51,7 @@ public final class LinkThreads {
     public void close() {
         calls.shutdown();
         timer.shutdown();
-        for (ExecutorService pool : List.of(polls, refreshes, requests)) {
+        for (ExecutorService pool : List.of(polls, refreshes, requests, insertions)) {
             pool.shutdown();
             ((ThreadPoolExecutor) pool).getQueue().clear();
         }

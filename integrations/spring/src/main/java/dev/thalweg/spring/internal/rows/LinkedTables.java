@@ -24,9 +24,11 @@ import dev.thalweg.spring.internal.rows.text.TextBatch;
 import dev.thalweg.spring.internal.rows.text.TextColumns;
 import dev.thalweg.spring.internal.rows.text.WrittenBatches;
 import dev.thalweg.spring.internal.rows.transaction.Failures;
+import dev.thalweg.spring.internal.rows.transaction.H2Settings;
 import dev.thalweg.spring.internal.rows.transaction.TimeLimit;
 import dev.thalweg.spring.internal.rows.transaction.Transactions;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -76,6 +78,7 @@ public final class LinkedTables {
             case LinkDefinition.Custom<?, ?> custom -> {
                 Table.require(link.tenantAttribute == null, "tenantAttribute", "needs JPA; use tenantScope");
                 Table.require(link.references.isEmpty(), "allowReference", "needs JPA; check it in Rows.write");
+                Table.require(link.bypassed.isEmpty(), "allowBypassing", "needs JPA");
                 Table.require(link.hooks.isEmpty(), "around", "needs JPA; put its code into Rows.write");
                 Table.require(RowStore.isKey(custom.keys()), custom.keys().getName(),
                         "cannot be a key; use Long, Integer, UUID or String");
@@ -99,8 +102,29 @@ public final class LinkedTables {
         return transactions.limit;
     }
 
-    List<String> warnings() {
-        return store.warnings();
+    /** Returns what the log of the start must say. The database of a scope is unknown until a tenant uses it. */
+    public List<String> warnings(String tenantId) {
+        List<String> warnings = new ArrayList<>(store.warnings());
+        if (link.tenantScope == null && !transactions.outage.isOngoing()) {
+            try {
+                warnings.addAll(transactions.inspect(tenantId, H2Settings::warnings));
+                warnings.addAll(transactions.inspect(tenantId, store::warnings));
+            } catch (RuntimeException e) {
+                LOG.log(Level.DEBUG, "Cannot inspect the tables of the link '" + link.prefix + "'", e);
+            }
+        }
+        return warnings;
+    }
+
+    /** See {@link RowStore#tenantsOf}. */
+    Map<String, String> tenantsOf(String anyTenantId, List<String> keys) {
+        return transactions.read(anyTenantId, () -> store.tenantsOf(keys));
+    }
+
+    /** Returns the tenant that Hibernate has for the link's transactions of a tenant, or null. */
+    @Nullable
+    String sessionTenant(String tenantId) {
+        return transactions.read(tenantId, () -> Optional.ofNullable(store.sessionTenant())).orElse(null);
     }
 
     /** Returns the lists whose rows take data with them that the record lacks, as paths of stored keys. */

@@ -142,7 +142,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         alone = service.announceLinks(DigestUtils.md5DigestAsHex(started.stream().map(RunningLink::fingerprint).sorted()
                 .collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8)));
         links = List.copyOf(started);
-        links.stream().flatMap(link -> link.tables.warnings().stream()).distinct()
+        links.stream().flatMap(link -> link.tables.warnings(service.tenant()).stream()).distinct()
                 .forEach(warning -> LOG.log(Level.WARNING, warning));
     }
 
@@ -240,6 +240,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         if (running != null) {
             running.cancel(false);
             links.forEach(link -> link.polls.stop());
+            links.forEach(link -> link.newRows.stop());
         }
     }
 

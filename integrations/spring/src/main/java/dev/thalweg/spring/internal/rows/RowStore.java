@@ -13,8 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.NumberUtils;
 
 /** Reads and writes the application's tables in the current transaction. Keys are texts in their one valid spelling. */
@@ -68,6 +70,24 @@ public interface RowStore {
     /** Returns what the log of the start must say about the tables. */
     default List<String> warnings() {
         return List.of();
+    }
+
+    /** Returns further warnings, for which it asks the database. */
+    default List<String> warnings(JdbcTemplate jdbc) {
+        return List.of();
+    }
+
+    /** Reports each transaction of the application that inserts roots with generated keys, before its commit. */
+    default void onInsertions(Consumer<Insertions> listener) {}
+
+    /** Returns the values of the link's {@code tenantAttribute}, by the keys of those roots that have one. */
+    default Map<String, String> tenantsOf(List<String> keys) {
+        return Map.of();
+    }
+
+    /** Returns the tenant that Hibernate has for the current transaction, or null. */
+    default @Nullable String sessionTenant() {
+        return null;
     }
 
     /** Returns whether the values of a class can be keys. */

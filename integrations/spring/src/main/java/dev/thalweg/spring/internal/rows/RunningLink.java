@@ -31,6 +31,7 @@ public final class RunningLink implements LinkDefinition.Running {
     public final Polls polls;
     final EditWriter writer;
     final LinkedTables tables;
+    final NewRows newRows;
     public final Comparison comparison;
     private final Refresher refresher;
     private final LinkedTexts texts;
@@ -59,6 +60,8 @@ public final class RunningLink implements LinkDefinition.Running {
         if (link.tenantScope == null) {
             tables.setUp(service.tenant());
         }
+        newRows = new NewRows(link, tables, service.server(), service.tenant(), hasTenants, threads.insertions);
+        tables.store.onInsertions(newRows::committing);
     }
 
     String fingerprint() {
@@ -84,6 +87,7 @@ public final class RunningLink implements LinkDefinition.Running {
         DocumentKey document = document(tenantId, documentId);
         try {
             requireValidId(document);
+            newRows.awaitMove(document);
             OpenForm refreshed = polls.form(document);
             Refresher.Result result = comparison.refreshIfChanged(refreshed, true);
             problems.clear(document);
@@ -146,6 +150,7 @@ public final class RunningLink implements LinkDefinition.Running {
 
     private void refreshNow(DocumentKey document) {
         try {
+            newRows.awaitMove(document);
             refresher.refresh(polls.form(document), false);
             problems.clear(document);
         } catch (RuntimeException e) {

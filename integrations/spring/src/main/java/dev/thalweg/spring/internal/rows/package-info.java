@@ -1,7 +1,7 @@
 /**
  * Keeps the documents of a {@link dev.thalweg.spring.RowLink} equal to their rows. {@code RowLinks} starts
  * a {@code RunningLink} for each bean. A {@code Table} describes the record, and a {@code Row} has its values on either
- * side. The five executors named below are those of {@code LinkThreads}.
+ * side. The executors named below are those of {@code LinkThreads}.
  *
  * <p><b>An edit</b> reaches {@code EditWriter} on the thread of the service's round, after all other checks.
  * {@code Difference} compares the form before and after it, and checks the options. {@code LinkedTables} then waits for
@@ -17,6 +17,9 @@
  * the document, on {@code refreshes}. It runs on {@code requests} for {@code RowLink.refresh}, and on the caller's thread
  * for a token or {@code RowLink.prepare}, unless {@code Comparison} finds that the document needs no refresh. The queries
  * of all these steps run on {@code calls}, and {@code Outage} logs when they begin to fail.
+ *
+ * <p><b>A new row</b> can have the key of a lost one. {@code GeneratedKeys} reports the application's insertions to
+ * {@code NewRows}, which looks for older documents on {@code insertions}, and has the service move them away.
  *
  * <p><b>A text</b> is a part of the document and a column of the root. {@code LinkedTexts} puts its export into the
  * {@code Row}, in the {@code TextFormat} of its column. The column can differ from that export, by its markup or through

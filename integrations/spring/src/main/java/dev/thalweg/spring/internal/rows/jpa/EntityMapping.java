@@ -20,18 +20,23 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.hibernate.Hibernate;
 import org.hibernate.annotations.ColumnTransformer;
+import org.hibernate.annotations.Filter;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -47,6 +52,10 @@ final class EntityMapping {
             }
             throw new IllegalArgumentException("'" + path + "' needs a whole number, a UUID or a String as the key of "
                     + type.getName());
+        }
+
+        boolean hasFilter() {
+            return MergedAnnotations.from(type.getJavaType(), SearchStrategy.SUPERCLASS).isPresent(Filter.class);
         }
 
         /** Returns whether Hibernate writes a change of a collection by deleting all its rows, and inserting them again. */
@@ -82,6 +91,8 @@ final class EntityMapping {
     final Map<Table.Column, String> setQueries = new HashMap<>();
     /** Selects the key, then the parent's key or the root's tenant, and the single values, for the roots in {@code :keys}. */
     final String query;
+    /** Selects only the first two of these. */
+    final String ownerQuery;
     private final @Nullable String tenantAttribute;
     private final String alias;
     private final String from;
@@ -112,7 +123,7 @@ final class EntityMapping {
             mappedBy = annotations.get(OneToMany.class).getString("mappedBy");
             alias = parent.alias + "e";
             from = parent.from + " join " + parent.alias + "." + collection + " " + alias;
-            where = parent.where;
+            where = parent.where + filtered(entity, alias);
             second = parent.key();
             Table.require(!table.ordered || annotations.isPresent(OrderColumn.class), table.path,
                     "has no @OrderColumn");
@@ -120,6 +131,7 @@ final class EntityMapping {
             order.addAll(table.ordered ? List.of("index(" + alias + ")") : sortedBy(annotations));
         }
         order.add(key());
+        ownerQuery = "select " + key() + ", " + second + from + where;
         List<String> selected = new ArrayList<>(List.of(key(), second));
         StringBuilder joins = new StringBuilder();
         for (Table.Column column : table.columns) {
@@ -129,7 +141,7 @@ final class EntityMapping {
             if (column.isSet) {
                 String element = target == null ? "s" : "s." + target.id.getName();
                 setQueries.put(column, "select " + key() + ", " + element + from + " join " + value + " s" + where
-                        + (target == null ? "" : " order by " + element));
+                        + (target == null ? "" : filtered(target, "s") + " order by " + element));
                 continue;
             }
             if (target != null) {
@@ -147,11 +159,28 @@ final class EntityMapping {
         return alias + "." + entity.id.getName();
     }
 
+    /* A join applies only the filters of its collection, and not those of its entity. */
+    private static String filtered(Keyed joined, String alias) {
+        String id = joined.id.getName();
+        return !joined.hasFilter() ? ""
+                : " and exists (select 1 from " + joined.type.getName() + " f where f." + id + " = " + alias + "." + id
+                        + ")";
+    }
+
     /* Hibernate also accepts the names of columns there, which a query cannot use. */
     private List<String> sortedBy(MergedAnnotations annotations) {
         String terms = annotations.get(OrderBy.class).getValue("value", String.class).orElse("");
         return Stream.of(terms.split(",", -1)).map(String::strip).filter(term -> has(term.split("[ .]", -1)[0]))
                 .map(term -> alias + "." + term).toList();
+    }
+
+    /** Returns the entities of a loaded list that a filter has kept out of the form. A new order must not drop them. */
+    List<Object> unlisted(Collection<Object> children, List<Object> listed) {
+        Set<Object> known = Collections.newSetFromMap(new IdentityHashMap<>());
+        known.addAll(listed);
+        return !entity.hasFilter() ? List.of()
+                : children.stream().filter(child -> child != null && !known.contains(Hibernate.unproxy(child)))
+                        .toList();
     }
 
     boolean has(String attribute) {
@@ -260,6 +289,7 @@ final class EntityMapping {
     private static Attribute<?, ?> attribute(ManagedType<?> owner, String name, String path) {
         for (Attribute<?, ?> each : owner.getAttributes()) {
             if (each.getName().equals(name)) {
+                Table.require(each.getJavaMember() != null, path, "is in a CompositeUserType, which a link cannot map");
                 return each;
             }
         }

@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows.jpa;
 
+import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.metamodel.EntityType;
 import jakarta.persistence.metamodel.SingularAttribute;
 import java.util.ArrayList;
@@ -11,10 +12,12 @@ import org.hibernate.annotations.Immutable;
 final class EntityWarnings {
     private EntityWarnings() {}
 
-    static List<String> of(EntityMapping mapping) {
-        List<String> warnings = new ArrayList<>();
+    static List<String> of(EntityMapping mapping, EntityManagerFactory factory) {
+        List<String> warnings = new ArrayList<>(new WrittenColumns(mapping, factory).largeObjects());
         String entity = mapping.entity.type().getJavaType().getName();
-        if (mapping.table.parent == null && revertsEdits(mapping.entity.type())) {
+        boolean isEdited = mapping.table.parent == null
+                || mapping.table.columns.stream().anyMatch(column -> column.updatable && !column.isSet);
+        if (isEdited && revertsEdits(mapping.entity.type())) {
             warnings.add("The linked entity " + entity + " has neither @Version nor @DynamicUpdate."
                     + " If other code loads and saves it, Hibernate writes all columns, and reverts the edits that"
                     + " users have saved in between. Add one of these annotations");
@@ -26,9 +29,9 @@ final class EntityWarnings {
         return warnings;
     }
 
-    private static boolean revertsEdits(EntityType<?> root) {
-        return root.getSingularAttributes().stream().noneMatch(SingularAttribute::isVersion)
-                && !root.getJavaType().isAnnotationPresent(DynamicUpdate.class)
-                && !root.getJavaType().isAnnotationPresent(Immutable.class);
+    private static boolean revertsEdits(EntityType<?> entity) {
+        return entity.getSingularAttributes().stream().noneMatch(SingularAttribute::isVersion)
+                && !entity.getJavaType().isAnnotationPresent(DynamicUpdate.class)
+                && !entity.getJavaType().isAnnotationPresent(Immutable.class);
     }
 }

@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows.jpa;
 
 import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.spring.Rows;
+import dev.thalweg.spring.internal.rows.Insertions;
 import dev.thalweg.spring.internal.rows.LinkDefinition;
 import dev.thalweg.spring.internal.rows.Rejected;
 import dev.thalweg.spring.internal.rows.RowStore;
@@ -31,15 +32,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hibernate.Hibernate;
+import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.CollectionFactory;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -58,6 +62,7 @@ public final class JpaStore implements RowStore {
     private final EntityMapping root;
     /* Those that an edit can write. */
     private final Set<Class<?>> entityClasses = new HashSet<>();
+    private final BypassedCode bypassed;
     private final @Nullable EntityConstraints constraints;
     private final Map<Table, RowClasses> classes = new HashMap<>();
     private final Map<Table, List<String>> unlinked = new HashMap<>();
@@ -71,7 +76,13 @@ public final class JpaStore implements RowStore {
         EntityType<?> type = factory.getMetamodel().entity(entity);
         table.all().forEach(each -> mappings.put(each, new EntityMapping(link, each, type, mappings.get(each.parent))));
         root = mapping(table);
+        String tenant = link.tenantAttribute;
+        if (tenant != null) {
+            Table.require(root.has(tenant.split("\\.", -1)[0]), tenant, "is no attribute of " + entity.getName());
+        }
         EntityChecks.require(link, mappings.values(), factory);
+        bypassed = new BypassedCode(link, mappings.values(), factory);
+        bypassed.require();
         for (EntityMapping mapping : mappings.values()) {
             classes.put(mapping.table, new RowClasses(mapping, factory.getMetamodel()));
             unlinked.put(mapping.table, UnlinkedAttributes.of(mapping, factory.getMetamodel()));
@@ -80,10 +91,6 @@ public final class JpaStore implements RowStore {
                     .add(Objects.requireNonNull(mapping.references.get(column)).type().getJavaType()));
         }
         FlushListener.addTo(factory);
-        String tenant = link.tenantAttribute;
-        if (tenant != null) {
-            Table.require(root.has(tenant.split("\\.", -1)[0]), tenant, "is no attribute of " + entity.getName());
-        }
         constraints = validation == null ? null : EntityConstraints.of(validation, factory);
         for (Table.Column text : table.texts.values()) {
             if (constraints != null && text.updatable) {
@@ -120,8 +127,33 @@ public final class JpaStore implements RowStore {
 
     @Override
     public List<String> warnings() {
-        return mappings.values().stream().flatMap(mapping -> Stream.concat(EntityWarnings.of(mapping).stream(),
-                new RequiredAttributes(mapping).warnings(link.tenantScope == null ? factory : null))).toList();
+        return Stream.concat(bypassed.warnings(), mappings.values().stream()
+                .flatMap(mapping -> Stream.concat(EntityWarnings.of(mapping, factory).stream(),
+                        new RequiredAttributes(mapping).warnings(link.tenantScope == null ? factory : null))))
+                .toList();
+    }
+
+    @Override
+    public List<String> warnings(JdbcTemplate jdbc) {
+        return mappings.values().stream()
+                .flatMap(mapping -> new WrittenColumns(mapping, factory).roundedNumbers(jdbc).stream()).toList();
+    }
+
+    @Override
+    public void onInsertions(Consumer<Insertions> listener) {
+        GeneratedKeys.follow(factory, root.entity.type().getJavaType(), listener);
+    }
+
+    @Override
+    public Map<String, String> tenantsOf(List<String> keys) {
+        return select(root.ownerQuery, keys.stream().map(key -> RowStore.key(keyType(), key)).toList()).stream()
+                .filter(pair -> pair[1] != null)
+                .collect(Collectors.toMap(pair -> pair[0].toString(), pair -> pair[1].toString()));
+    }
+
+    @Override
+    public @Nullable String sessionTenant() {
+        return entities().unwrap(Session.class).getTenantIdentifier();
     }
 
     @Override
@@ -360,9 +392,11 @@ public final class JpaStore implements RowStore {
         for (Difference.RowList list : merge.orders) {
             List<Object> ordered = list.rows().stream().map(this::find).toList();
             Collection<Object> children = children(list.owner(), list.table());
+            List<Object> hidden = mapping(list.table()).unlisted(children, ordered);
             // Unlike clear(), this loads the list, so that only the positions that differ are written.
             children.removeIf(child -> true);
             children.addAll(ordered);
+            children.addAll(hidden);
         }
         check.run();
         entities().flush();

@@ -230,6 +230,17 @@ public final class Refresher {
         }
     }
 
+    private void warnOfOrdinary(DocumentKey document, Container container) {
+        for (String text : tree.marks.onlyDeclared(container)) {
+            if (isFirst("ordinary: " + text)) {
+                LOG.log(Level.WARNING, "The text " + text + " of " + document
+                        + " has been linked, and this release only"
+                        + " declares it. So the words that users type into it reach no column. Unless it is meant to be an"
+                        + " ordinary text, take it out of the type, too");
+            }
+        }
+    }
+
     /* After a roll-back, this also concerns values that have been erased before. */
     private void removed(DocumentKey document, List<String> values) {
         for (String value : values) {
@@ -327,6 +338,7 @@ public final class Refresher {
                 changes.addAll(tree.update(container, rows));
                 LinkedTexts.Updated texts = tree.texts.update(container, rows, form.texts());
                 uneditable.addAll(texts.uneditable());
+                warnOfOrdinary(document, container);
                 tree.marks.update(container, isAlone, texts.withMarkup());
                 removed.removeAll(unlinked.describe(container));
                 warnOfUnlinked(document, container);

@@ -62,6 +62,11 @@ public final class Transactions {
         return outage.watch(tenantId, new TransactionCall<>(this, tenantId, Database.Use.READ, work)::await);
     }
 
+    /** Runs queries about the database itself, whose failure is no outage. */
+    public <T> T inspect(String tenantId, Function<JdbcTemplate, T> work) {
+        return new TransactionCall<>(this, tenantId, Database.Use.READ, () -> work.apply(jdbc)).await();
+    }
+
     /**
      * Runs work that locks what it writes. It is repeated if a concurrent transaction wins. This returns at the commit,
      * without waiting for what the application runs afterwards.

@@ -78,7 +78,9 @@ class EntityChecksTest {
         assertThatIllegalArgumentException().isThrownBy(() -> start(wards))
                 .withMessageContainingAll("@Filter ofClinic", "tenantAttribute");
         assertThatNoException().isThrownBy(() -> start(wards.tenantAttribute("clinic")));
-        assertThatNoException().isThrownBy(() -> start(
-                RowLink.of("bed-", PLACE, Place.class, Patients.Bed.class).tenantScope((tenant, work) -> work.run())));
+        RowLink beds = RowLink.of("bed-", PLACE, Place.class, Patients.Bed.class)
+                .tenantScope((tenant, work) -> work.run());
+        assertThatIllegalArgumentException().isThrownBy(() -> start(beds)).withMessageContaining("@Filter inUse");
+        assertThatNoException().isThrownBy(() -> start(beds.allowBypassing("inUse")));
     }
 }
