@@ -13,7 +13,8 @@ import java.util.List;
  * <ul>
  * <li>comments, because a discussion usually concerns several versions, and a rule would not let one user delete the
  *     comments of others;
- * <li>the other data structures, such as queues, sets and consensus registers, and those that the service cannot read;
+ * <li>the data structures that {@link RestoreRequest} does not list, such as queues, sets and consensus registers, and
+ *     those that the service cannot read;
  * <li>a tree whose earlier content does not fit its present schema. Schemas are never restored;
  * <li>a tree that was not initialized yet and requires a root, if the operations since are not available or its first
  *     content has a handle;

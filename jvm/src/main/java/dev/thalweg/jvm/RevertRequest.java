@@ -19,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
  * It has the rights, the memory budget and the errors of a restore. It is one undo step of its user, and later edits
  * can still be undone. The history lists it like any other edit.
  *
+ * <p>A revert treats the data structures as follows:
+ *
  * <ul>
  * <li>In a string, it removes the inserted characters that still exist, also as the copies that
  *     docs/specifications/undo.md describes. Deleted characters are restored as named copies, with the ends of their
