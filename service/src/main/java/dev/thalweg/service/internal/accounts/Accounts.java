@@ -72,7 +72,7 @@ public final class Accounts implements AutoCloseable {
      * Opens the accounts of a database, and creates their tables if there are none.
      *
      * @param database a pool of connections; closed by the caller, after the accounts
-     * @throws SQLException if the database cannot be used, or if a login provider has another issuer than before
+     * @throws SQLException if the database cannot be used, or if a login provider with accounts has another issuer
      */
     public static Accounts open(DataSource database, AccountOptions options) throws SQLException {
         return open(database, options, Passwords.MEMORY_KIB, System::currentTimeMillis);

@@ -21,6 +21,7 @@ import com.nimbusds.oauth2.sdk.auth.Secret;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
@@ -53,6 +54,7 @@ final class ProviderClient {
     private static final int TIMEOUT_MILLIS = 10_000;
     private static final int MAX_KEYS_BYTES = 100_000;
     private static final int RETRY_SECONDS = 5;
+    private static final String GOOGLE = "accounts.google.com";
 
     private final LoginProvider provider;
     private final URI callback;
@@ -234,8 +236,7 @@ final class ProviderClient {
             throw new ProviderException("the provider sent no ID token, or one that is encrypted or not signed");
         }
         try {
-            IDTokenClaimsSet claims = validator(known, token.getHeader().getAlgorithm()).validate(token,
-                    attempt.nonce());
+            IDTokenClaimsSet claims = validator(known, token).validate(token, attempt.nonce());
             String subject = claims.getSubject().getValue();
             JsonObject inToken = JsonCasts.object(JsonValue.parse(claims.toJSONString()), "claims");
             return new Profile(subject, () -> name(subject, inToken, known, tokens.getAccessToken()));
@@ -248,16 +249,21 @@ final class ProviderClient {
      * Which algorithm a provider uses depends on how this client is registered there, so the token names it. The key
      * never comes from the token: it is one of the provider's, or for HMAC the client's secret.
      */
-    private IDTokenValidator validator(OIDCProviderMetadata known, JWSAlgorithm algorithm)
+    IDTokenValidator validator(OIDCProviderMetadata known, SignedJWT token)
             throws IOException, ProviderException {
+        JWSAlgorithm algorithm = token.getHeader().getAlgorithm();
+        Map<String, Object> claims = token.getPayload().toJSONObject();
+        // Google's tokens name their issuer with or without the scheme.
+        Issuer issuer = known.getIssuer().getValue().equals("https://" + GOOGLE) && claims != null
+                && GOOGLE.equals(claims.get("iss")) ? new Issuer(GOOGLE) : known.getIssuer();
         ClientID client = new ClientID(provider.clientId());
         List<JWSAlgorithm> offered = known.getIDTokenJWSAlgs();
         if (JWSAlgorithm.Family.RSA.contains(algorithm) || JWSAlgorithm.Family.EC.contains(algorithm)) {
-            return new IDTokenValidator(known.getIssuer(), client, algorithm, known.getJWKSetURI().toURL(),
+            return new IDTokenValidator(issuer, client, algorithm, known.getJWKSetURI().toURL(),
                     new DefaultResourceRetriever(TIMEOUT_MILLIS, TIMEOUT_MILLIS, MAX_KEYS_BYTES));
         }
         if (JWSAlgorithm.Family.HMAC_SHA.contains(algorithm) && offered != null && offered.contains(algorithm)) {
-            return new IDTokenValidator(known.getIssuer(), client, algorithm, new Secret(provider.clientSecret()));
+            return new IDTokenValidator(issuer, client, algorithm, new Secret(provider.clientSecret()));
         }
         throw new ProviderException("the ID token is signed with " + algorithm + "; supported are RSA, ECDSA, and HMAC"
                 + " if the provider's configuration lists it");

@@ -4,6 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.openid.connect.sdk.SubjectType;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import dev.thalweg.service.internal.accounts.TestService.Reply;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.net.URI;
@@ -14,6 +23,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Logs in with providers on the loopback interface. */
 class ProviderRoutesTest {
@@ -181,6 +194,8 @@ class ProviderRoutesTest {
     void anotherIssuerNeedsAnotherNameOrAConfirmation() throws Exception {
         String first = provider.address();
         String second = first + "/second";
+        userName("oidc");
+        userName("github");
         configure(openId("oidc", first + "/"), Map.of());
         configure(openId("renamed", second), Map.of());
         for (String name : List.of("oidc", "github")) {
@@ -193,6 +208,42 @@ class ProviderRoutesTest {
         configure(openId("oidc", second), Map.of());
         assertThatThrownBy(() -> configure(openId("oidc", first), Map.of("oidc", second)))
                 .hasMessageContaining("had the issuer " + second);
+    }
+
+    @Test
+    void theIssuerOfAProviderWithoutAccountsCanBeCorrected() throws Exception {
+        userName("github");
+        configure(openId("oidc", provider.address() + "/common"), Map.of());
+        configure(openId("oidc", provider.address()), Map.of());
+
+        userName("oidc");
+
+        assertThatThrownBy(() -> configure(openId("oidc", provider.address() + "/common"), Map.of()))
+                .hasMessageContaining("had the issuer " + provider.address() + ",");
+    }
+
+    /* The tokens are signed with the client's secret, so no keys are requested from these issuers. */
+    @ParameterizedTest
+    @CsvSource({"https://accounts.google.com, https://accounts.google.com, true",
+        "https://accounts.google.com, accounts.google.com, true", "https://accounts.google.com, login.example, false",
+        "https://login.example, login.example, false", "https://login.example, accounts.google.com, false"})
+    void onlyGoogleHasTwoSpellingsOfItsIssuer(String issuer, String inToken, boolean accepted) throws Exception {
+        String secret = "s".repeat(32);
+        OIDCProviderMetadata known = new OIDCProviderMetadata(new Issuer(issuer), List.of(SubjectType.PUBLIC),
+                URI.create(provider.address()));
+        known.setIDTokenJWSAlgs(List.of(JWSAlgorithm.HS256));
+        SignedJWT token = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256),
+                new JWTClaimsSet.Builder().issuer(inToken).audience("thalweg").subject("ada").issueTime(new Date())
+                        .expirationTime(Date.from(Instant.now().plusSeconds(600))).build());
+        token.sign(new MACSigner(secret));
+        IDTokenValidator validator = new ProviderClient(
+                new LoginProvider.OpenId("oidc", URI.create(issuer), "thalweg", secret), URI.create(PAGE))
+                .validator(known, token);
+        if (accepted) {
+            assertThat(validator.validate(token, null).getSubject().getValue()).isEqualTo("ada");
+        } else {
+            assertThatThrownBy(() -> validator.validate(token, null)).hasMessageContaining("iss");
+        }
     }
 
     @Test
