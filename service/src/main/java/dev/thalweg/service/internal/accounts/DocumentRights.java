@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DocumentRights {
     /* The incarnations of a document that does not exist yet and of a local-first one. Others are times of creation. */
-    private static final long FUTURE = 0;
+    static final long FUTURE = 0;
     private static final long LOCAL_FIRST = -1;
     /** Tokens for these ids create any document, or read what was uploaded for none. */
     static final Set<String> RESERVED = Set.of("__new__", "_objects");

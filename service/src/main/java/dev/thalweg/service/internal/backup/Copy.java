@@ -33,9 +33,12 @@ public final class Copy {
             try (Storage storage = Storage.open(target)) {
                 ServiceData to = new ServiceData(storage.documents(), storage.journal(), null);
                 adoptServiceId(from, to, report);
+                ClaimedIds claims = new ClaimedIds(target, storage);
+                claims.releaseOnlyIn(from, to);
                 from.copyDocuments(to.documents(), to.journal(), report);
                 if (accounts && from.accounts() != null) {
                     report.say(accounts(from.accounts(), storage) + " users");
+                    claims.releaseOnlyIn(to, from);
                 } else if (accounts) {
                     report.say("The source has no accounts, so those of the target remain");
                 } else if (from.contents().hasAccounts()) {

@@ -7,6 +7,7 @@ import dev.thalweg.embedded.internal.export.ExportReader;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.service.internal.backup.ClaimedIds;
 import dev.thalweg.service.internal.settings.UnicodeText;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -42,7 +43,8 @@ final class ImportCommand extends AdminCommand {
         try (InputStream bytes = Files.newInputStream(file);
                 BufferedReader input = UnicodeText.reader(bytes);
                 Storage to = Storage.open(place)) {
-            DocumentKey made = ExportReader.read(to.documents(), input, document);
+            DocumentKey made = ExportReader.read(to.documents(), input, document,
+                    new ClaimedIds(place, to)::importing);
             System.out.println("Created " + made);
             AuditArguments.record("import",
                     Map.of("store", place.toString(), "tenant", made.tenantId(), "document", made.documentId()));

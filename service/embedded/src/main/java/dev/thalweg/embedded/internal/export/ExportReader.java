@@ -49,6 +49,7 @@ public final class ExportReader {
 
     private final JsonStream input;
     private final @Nullable DocumentKey name;
+    private final LastStep last;
     private final Map<String, JsonValue> members = new HashMap<>();
     private final List<LoggedMessage> messages = new ArrayList<>();
     private final List<GitObject> objects = new ArrayList<>();
@@ -64,7 +65,14 @@ public final class ExportReader {
     private int head;
     private long characters;
 
-    private ExportReader(BufferedReader input, @Nullable DocumentKey name) {
+    /** Runs when the whole file has been read, before others can see the document. An exception prevents its creation. */
+    @FunctionalInterface
+    public interface LastStep {
+        void run(DocumentKey document) throws IOException;
+    }
+
+    private ExportReader(BufferedReader input, @Nullable DocumentKey name, LastStep last) {
+        this.last = last;
         this.input = new JsonStream(input);
         this.name = name;
     }
@@ -79,11 +87,17 @@ public final class ExportReader {
      */
     public static DocumentKey read(ManagedStore store, BufferedReader input, @Nullable DocumentKey name)
             throws StoreException, ProtocolException, IOException {
+        return read(store, input, name, document -> {});
+    }
+
+    /** Does the same, with a further step. */
+    public static DocumentKey read(ManagedStore store, BufferedReader input, @Nullable DocumentKey name, LastStep last)
+            throws StoreException, ProtocolException, IOException {
         input.mark(1);
         if (input.read() != '\uFEFF') {
             input.reset();
         }
-        ExportReader made = new ExportReader(input, name);
+        ExportReader made = new ExportReader(input, name, last);
         try {
             if (store instanceof TransactionalStore transactional) {
                 transactional.atomically(made::run);
@@ -124,6 +138,7 @@ public final class ExportReader {
                         List.of(new StoreWrite.SetRef(Objects.requireNonNull(created), NamedVersions.REF, versions)));
             }
             lock(store, StoredLock.read(header(), head));
+            last.run(Objects.requireNonNull(created));
         } catch (ProtocolException | IOException e) {
             failure = e;
             throw new StoreException("cannot import", e);
