@@ -671,6 +671,8 @@ export interface Health {
   status: string;
   /** The problem of the bucket of attachments, if it has one. */
   attachments?: string;
+  /** True if another service of its database has the documents. */
+  standby?: boolean;
   /** Service documents in memory. Absent if the service has metrics. */
   documents?: number;
   /** Connected clients. Absent if the service has metrics. */

@@ -820,6 +820,12 @@ public final class ThalwegClient implements AutoCloseable {
         return machine.isClosed();
     }
 
+    /** Completes or fails when no document has edits on their way to the service. Not API. */
+    public CompletableFuture<Void> editsSent() {
+        return machine.call(documents::sent)
+                .thenCompose(all -> CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)));
+    }
+
     /**
      * Closes its projections, all documents as {@link SharedDocument#close} does, and then the client. Futures that are
      * pending fail with a {@link ServiceException}. Afterwards, methods that open documents throw an

@@ -265,6 +265,12 @@ public final class ThalwegServer implements AutoCloseable {
      */
     public static ThalwegServer start(ServerSettings settings, DocumentStore store,
             Function<Executor, Journal> journals) throws ServerException {
+        return start(settings, store, journals, server -> {});
+    }
+
+    /** Does the same, and passes the service to a function before any client can connect. Not API. */
+    public static ThalwegServer start(ServerSettings settings, DocumentStore store,
+            Function<Executor, Journal> journals, Consumer<ThalwegServer> prepare) throws ServerException {
         List<String> overlapping = settings.options().tenants().overlapping();
         if (overlapping != null) {
             close(store);
@@ -275,6 +281,7 @@ public final class ThalwegServer implements AutoCloseable {
         ThalwegServer server = new ThalwegServer(settings, store, journals, System::currentTimeMillis);
         try {
             server.inJournal.read();
+            prepare.accept(server);
             server.listener.start().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
             return server;
         } catch (IOException e) {
@@ -389,12 +396,19 @@ public final class ThalwegServer implements AutoCloseable {
     /**
      * Sets whether this service leaves all documents to another one that has the same store, and answers 503 for them.
      * From the first call on, it also reads the revocations of the other one. Not API.
+     *
+     * @return completes when the documents that were open are stored and closed
      */
-    public void standBy(boolean waits) {
+    public CompletableFuture<Void> standBy(boolean waits) {
         followRevocations();
         String reason = waits ? "Another instance of the service has the documents" : null;
-        owned.standBy(reason);
-        sync.standBy(reason);
+        listener.standBy(waits);
+        return CompletableFuture.allOf(owned.standBy(reason), sync.standBy(reason));
+    }
+
+    /** Completes when the monitor has been told of all edits of service documents that are stored now. Not API. */
+    public CompletableFuture<Void> editsReported() {
+        return owned.editsReported();
     }
 
     private void followRevocations() {

@@ -5,14 +5,15 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Forwards each new connection to the first of several ports that accepts it. */
-final class Balancer implements AutoCloseable {
+public final class Balancer implements AutoCloseable {
     private interface Work {
         void run() throws IOException;
     }
@@ -24,16 +25,27 @@ final class Balancer implements AutoCloseable {
 
     /** @param ports preferred ones first */
     Balancer(List<Integer> ports) throws IOException {
-        this.ports = new CopyOnWriteArrayList<>(ports);
+        this(ports, 0);
+    }
+
+    /** Returns one that prefers the next port for each connection. */
+    public static Balancer roundRobin(List<Integer> ports) throws IOException {
+        return new Balancer(ports, 1);
+    }
+
+    private Balancer(List<Integer> ports, int step) throws IOException {
+        this.ports = new ArrayList<>(ports);
         start(() -> {
             while (true) {
                 Socket client = socket.accept();
-                start(() -> connect(client));
+                List<Integer> order = List.copyOf(this.ports);
+                Collections.rotate(this.ports, step);
+                start(() -> connect(client, order));
             }
         });
     }
 
-    String address() {
+    public String address() {
         return "http://127.0.0.1:" + socket.getLocalPort();
     }
 
@@ -56,8 +68,8 @@ final class Balancer implements AutoCloseable {
         excluded.remove(port);
     }
 
-    private void connect(Socket client) throws IOException {
-        for (int port : ports) {
+    private void connect(Socket client, List<Integer> order) throws IOException {
+        for (int port : order) {
             if (!excluded.contains(port)) {
                 try {
                     Socket server = new Socket(InetAddress.getLoopbackAddress(), port);

@@ -3,9 +3,11 @@ package dev.thalweg.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.service.internal.postgres.PostgresSettings;
 import dev.thalweg.service.internal.postgres.TestDatabase;
 import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ProcessCommand;
 import dev.thalweg.testkit.process.ProgramResult;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -64,6 +66,29 @@ class MainTest {
                     .uri(URI.create(request.uri() + "/a%00")).build();
             assertThat(HttpClient.newHttpClient().send(nul, BodyHandlers.ofString()).statusCode()).isEqualTo(404);
         }
+    }
+
+    @Tag("slow")
+    @Test
+    void namesTheUsualFolderBesideAnEmptyDatabase() throws Exception {
+        Storage.folder(folder.resolve("thalweg-data")).close();
+        ProcessCommand command = ServiceProcess.command(CommandResult.LOGIN, "--port", "0", "--metrics", "off",
+                "--no-console", "--database", TestDatabase.create().url()).folder(folder);
+        try (ChildProcess first = command.start()) {
+            CountedDocument.increment(new ServiceProcess(first, "http://" + first.awaitLine("http://")), 1);
+            assertThat(first.log()).containsOnlyOnce("The database has no service documents")
+                    .contains("copy thalweg-data");
+        }
+        try (ChildProcess second = command.start()) {
+            second.awaitLine("http://");
+            assertThat(second.log()).doesNotContain("no service documents");
+        }
+    }
+
+    @Test
+    void refusesANewFolderThatAShellShouldHaveExpanded() {
+        ends(2, "The folder ~/documents begins with ~", "--data", "~/documents");
+        assertThat(CommandResult.of(Map.of("THALWEG_DATA", "$HOME/documents")).output()).contains("begins with $");
     }
 
     @Test

@@ -84,7 +84,8 @@ public final class EmbeddedService implements AutoCloseable {
         this.parts = parts;
         this.observers = observers;
         this.shutdown = shutdown;
-        shutdown.add(Part.PENDING_EDITS, observers::catchUp);
+        shutdown.add(Part.PENDING_EDITS, () -> observers.drain(() -> clients.editsSent()
+                .handle((nothing, failure) -> true).thenCompose(answered -> server.editsReported())));
     }
 
     /** Returns a builder, which needs a tenant and a place for the documents. */
@@ -285,15 +286,16 @@ public final class EmbeddedService implements AutoCloseable {
     }
 
     /**
-     * Stops the service. First, the edits of remote clients are stored and these clients are disconnected. Listeners then
-     * get ten seconds to catch up. After that, the clients of this application send their last edits, each for up to 30
-     * seconds, and are closed. Listeners also receive these edits, but cannot open documents any more.
+     * Stops the service. First, the edits of remote clients are stored and these clients are disconnected. The clients of
+     * this application then send their last edits, and listeners catch up, for up to ten seconds in all. After that, these
+     * clients are closed, each of which waits for up to 30 seconds if it still has edits. Listeners also receive such late
+     * edits, but cannot open documents any more.
      *
      * <p>On the thread of one of its clients, this returns before that is done, and errors are logged. A listener that
      * closes the service receives the remaining edits after its call. Further calls wait until the service has stopped,
      * except on the threads of its clients and listeners.
      *
-     * <p>Listeners get another ten seconds for the last edits. A warning names the documents whose events remain then.
+     * <p>Listeners get another ten seconds for the late edits. A warning names the documents whose events remain then.
      *
      * <p>Some versions of Netty 4.2 keep the classes of a stopped web application in memory until the Flight Recorder
      * is initialized. If such a version is not on the class path of the JVM, this method therefore initializes the

@@ -11,8 +11,14 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.internal.retention.Deleted;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The listeners and metrics of an embedded service, which can be added while it runs. Thread-safe. */
@@ -20,6 +26,7 @@ final class Observers implements ServerMonitor {
     private static final System.Logger LOG = SafeLog.of(EmbeddedService.class);
 
     private final List<EditQueue> listeners = new CopyOnWriteArrayList<>();
+    private final AtomicLong finishedCalls = new AtomicLong();
     private final Duration time;
     private final int threads;
     private final List<CallObserver> calls;
@@ -43,9 +50,14 @@ final class Observers implements ServerMonitor {
         if (stopped) {
             throw new IllegalStateException("the service is closed");
         }
-        EditQueue queue = EditQueue
-                .start(event -> ObservedCall.ofListener(event.tenantId(), event.documentId(), event.users())
-                        .run(calls, () -> listener.accept(event)), threads);
+        EditQueue queue = EditQueue.start(event -> {
+            try {
+                ObservedCall.ofListener(event.tenantId(), event.documentId(), event.users())
+                        .run(calls, () -> listener.accept(event));
+            } finally {
+                finishedCalls.incrementAndGet();
+            }
+        }, threads);
         listeners.add(queue);
         return () -> {
             listeners.remove(queue);
@@ -58,9 +70,28 @@ final class Observers implements ServerMonitor {
         deletions = deletions.andThen(deleted);
     }
 
-    /** Waits until the listeners have handled all edits, or the time is over. */
-    void catchUp() throws InterruptedException {
+    /**
+     * Waits until the listeners have handled all edits, including those that they make meanwhile, or the time is over.
+     *
+     * @param reported completes when the edits that have been made so far have reached this monitor
+     */
+    void drain(Supplier<CompletableFuture<?>> reported) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
+        long before = -1;
+        // Each call of a listener may have made another edit.
+        while (!listeners.isEmpty() && before != finishedCalls.get() && end - System.nanoTime() > 0) {
+            before = finishedCalls.get();
+            try {
+                reported.get().get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (ExecutionException | TimeoutException e) {
+                LOG.log(System.Logger.Level.DEBUG, "Edits that are not stored are reported when their client closes",
+                        e);
+            }
+            catchUp(end);
+        }
+    }
+
+    private void catchUp(long end) throws InterruptedException {
         for (EditQueue queue : listeners) {
             queue.catchUp(end);
         }
@@ -77,7 +108,7 @@ final class Observers implements ServerMonitor {
             stopped = true;
         }
         try {
-            catchUp();
+            catchUp(System.nanoTime() + time.toNanos());
         } finally {
             for (EditQueue queue : listeners) {
                 if (queue.isOwnThread()) {

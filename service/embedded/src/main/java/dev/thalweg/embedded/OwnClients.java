@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +105,12 @@ final class OwnClients implements AutoCloseable {
     /** Returns whether the caller is on the thread of one of these clients. */
     boolean isOwnThread() {
         return threads.contains(Thread.currentThread());
+    }
+
+    /** Completes or fails when the service has answered the edits that the clients have made so far. */
+    synchronized CompletableFuture<Void> editsSent() {
+        return CompletableFuture.allOf(clients.stream().filter(client -> !client.isClosed())
+                .map(ThalwegClient::editsSent).toArray(CompletableFuture<?>[]::new));
     }
 
     synchronized int count() {

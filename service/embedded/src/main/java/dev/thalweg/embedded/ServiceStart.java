@@ -3,6 +3,7 @@ package dev.thalweg.embedded;
 import static dev.thalweg.embedded.Libraries.require;
 
 import dev.thalweg.embedded.internal.ClusterAddress;
+import dev.thalweg.embedded.internal.DoubtfulSettings;
 import dev.thalweg.embedded.internal.EmbeddedNode;
 import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.Shutdown;
@@ -67,6 +68,8 @@ final class ServiceStart {
             parts.collectAfter(builder.collectAfter);
             if (backend != null) {
                 parts.onJournal(registry::open);
+            } else {
+                DoubtfulSettings.checkTenant(tenant, parts.store());
             }
             parts.storeAttachments(builder.bucket);
             DataSource tables = parts.tables();

@@ -2,6 +2,7 @@ package dev.thalweg.embedded;
 
 import static dev.thalweg.embedded.Libraries.require;
 
+import dev.thalweg.embedded.internal.DoubtfulSettings;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.Shutdown;
@@ -38,6 +39,7 @@ final class StorageChoice {
     }
 
     static StorageChoice folder(Path folder) {
+        DoubtfulSettings.requireExpanded(folder);
         if (!Files.exists(folder)) {
             // A URL must not become a new folder.
             var _ = Place.Folder.named(folder.toString());

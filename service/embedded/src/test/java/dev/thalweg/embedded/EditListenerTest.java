@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -166,6 +167,31 @@ class EditListenerTest {
             type(notes, "tide");
         }
         assertThat(read).containsExactly("ropes true", "tide");
+    }
+
+    @Test
+    void listenersCanReadTheEditsThatClosingSends() throws Exception {
+        for (int round = 0; round < 10; round++) {
+            Set<String> read = ConcurrentHashMap.newKeySet();
+            try (EmbeddedService service = EmbeddedService.builder().inMemory().tenant("acme", Services.KEY).port(0)
+                    .start()) {
+                ThalwegClient backend = service.client("backend");
+                SharedDocument<SharedMap> plan = get(backend.open("plan"));
+                SharedDocument<SharedMap> report = get(backend.open("report"));
+                SharedDocument<RichText> notes = get(backend.openText("notes"));
+                service.onEdit(edits -> {
+                    String id = edits.documentId();
+                    read.add(edits.localFirst() ? text(get(backend.openText(id)))
+                            : id + " " + get(backend.open(id)).<Boolean>read(map -> map.has("ropes")));
+                    if (id.equals("plan")) {
+                        report.edit(map -> map.set("ropes", JsonValue.of(1)));
+                    }
+                });
+                notes.edit(words -> words.insert(0, "tide"));
+                plan.edit(map -> map.set("ropes", JsonValue.of(12)));
+            }
+            assertThat(read).containsExactlyInAnyOrder("plan true", "report true", "tide");
+        }
     }
 
     @Test

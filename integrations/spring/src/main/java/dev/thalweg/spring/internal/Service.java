@@ -55,6 +55,9 @@ sealed interface Service extends AutoCloseable permits LocalService, RemoteServi
 
     Status status();
 
+    /** Notes that an authorized user wants a document, for which a standby asks the instance that has them. */
+    default void used() {}
+
     /** Returns whether clients reach the service through the port of the application. */
     default boolean sharesPort() {
         return false;

@@ -245,6 +245,7 @@ public final class ServiceBeans {
                     @Override
                     public List<String> prepare(@Nullable String tenantId, String id, List<String> scopes,
                             boolean endsRequest) {
+                        service.getObject().used();
                         return links.getObject().prepare(tenantId, id, scopes, endsRequest);
                     }
 

@@ -47,6 +47,7 @@ class SetupTest {
             tenant=a                                                             | Set one of thalweg.embedded.data
             embedded.in-memory=true                                              | thalweg.tenant is not set
             tenant=a embedded.data=x url=http://127.0.0.1:1                      | thalweg.url and thalweg.embedded.data
+            tenant=a embedded.data=~/documents                                   | only a shell replaces
             tenant=a url=http://127.0.0.1:1                                      | thalweg.key is not set
             tenant=a url=http://127.0.0.1:1 key=${MISSING}                       | thalweg.key refers to ${MISSING}
             tenant=a embedded.in-memory=true user=${MISSING}                     | thalweg.user refers to ${MISSING}

@@ -573,6 +573,15 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
         closeTime = time;
     }
 
+    private boolean isSending() {
+        return !ended() && !disconnected && !discarding && hasEditsToSend();
+    }
+
+    /** Completes or fails when the service has answered the edits for which closing would wait. */
+    final CompletableFuture<?> sent() {
+        return isSending() ? this.<@Nullable Void>future(this::whenDecided) : CompletableFuture.completedFuture(true);
+    }
+
     @Override
     public final void flush(Runnable done) {
         List<Runnable> first = new ArrayList<>(List.of(() -> closeStore(done)));
@@ -587,7 +596,7 @@ public abstract class AbstractDocument<T> extends AbstractShared<T> implements S
             once.run();
         };
         whenStored(() -> {
-            if (ended() || disconnected || discarding || !hasEditsToSend()) {
+            if (!isSending()) {
                 finished.run();
             } else {
                 var _ = this.<@Nullable Void>future(this::whenDecided)

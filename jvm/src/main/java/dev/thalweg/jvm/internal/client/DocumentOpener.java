@@ -366,6 +366,11 @@ public final class DocumentOpener {
         return this.<@Nullable Void>ask((Outcome<@Nullable Void> outcome) -> stores.clear(journal, force, outcome));
     }
 
+    /** Returns for each document when its edits have been answered. Called on the client's thread. */
+    public List<CompletableFuture<?>> sent() {
+        return List.copyOf(documents).stream().<CompletableFuture<?>>map(AbstractDocument::sent).toList();
+    }
+
     /** Starts to close all documents; returns them. Called on the client's thread. */
     public List<AbstractDocument<?>> startClosing() {
         closing = true;

@@ -1,12 +1,15 @@
 package dev.thalweg.server.auth.internal;
 
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.TokenError;
 import dev.thalweg.server.storage.DocumentKey;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +42,8 @@ public final class OpenConnections implements AutoCloseable {
     private final Map<Signer, Set<Entry>> bySigner = new HashMap<>();
     /* Why new connections with a token are closed, or null. */
     private volatile @Nullable String refusal;
+    /* The System.nanoTime of a user's last request or disconnection, or null before the first. */
+    private volatile @Nullable Long lastUse;
     private volatile Documents documents = (document, localFirst, reason) -> CompletableFuture.completedFuture(null);
 
     /** The documents to which the connections lead. */
@@ -142,6 +147,31 @@ public final class OpenConnections implements AutoCloseable {
     /** Returns all connections. */
     public synchronized List<Entry> list() {
         return byUser.values().stream().flatMap(Set::stream).toList();
+    }
+
+    /** Notes the request of a user, such as one for a token. */
+    public void used() {
+        lastUse = System.nanoTime();
+    }
+
+    /** Notes a request with a valid token, unless that is a backend's. */
+    public void used(TokenClaims claims) {
+        if (isOfUser(claims)) {
+            used();
+        }
+    }
+
+    private static boolean isOfUser(TokenClaims claims) {
+        return !claims.allows(Scopes.MANAGE);
+    }
+
+    /** Returns the time since a user was last connected or made a request. Backends and this process do not count. */
+    public synchronized Duration idleTime() {
+        if (byUser.values().stream().anyMatch(entries -> entries.stream().anyMatch(Entry::hasUser))) {
+            return Duration.ZERO;
+        }
+        Long last = lastUse;
+        return last == null ? ChronoUnit.FOREVER.getDuration() : Duration.ofNanos(System.nanoTime() - last);
     }
 
     private void revoked(Revocation.Target target) {
@@ -248,10 +278,17 @@ public final class OpenConnections implements AutoCloseable {
         /** Forgets the connection. Further calls do nothing. */
         public void remove() {
             synchronized (OpenConnections.this) {
+                if (!removed && hasUser()) {
+                    used();
+                }
                 removed = true;
                 unlink();
             }
             ended.complete(null);
+        }
+
+        private boolean hasUser() {
+            return credential.key() != null && isOfUser(claims());
         }
 
         private void unlink() {

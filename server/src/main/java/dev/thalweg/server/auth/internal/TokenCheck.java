@@ -28,6 +28,7 @@ public final class TokenCheck {
     private final Revocations revocations;
     private final LongSupplier clock;
     private final Consumer<TokenError> refused;
+    private volatile Consumer<TokenClaims> granted = claims -> {};
 
     /** @param clock returns milliseconds since 1970 */
     public TokenCheck(Tenants tenants, LongSupplier clock) {
@@ -46,6 +47,11 @@ public final class TokenCheck {
         rules = new TokenRules(Jws::parse, tenants::keys);
         Authority authority = tenants.authority();
         revocations = authority == null ? new Revocations(clock) : authority.revocations();
+    }
+
+    /** Sets what is called for each accepted token of a client, but not by {@link #validate}. */
+    public void onGranted(Consumer<TokenClaims> listener) {
+        granted = listener;
     }
 
     /** Checks a token for a request to a given tenant and document. */
@@ -85,7 +91,10 @@ public final class TokenCheck {
 
     private Access access(Checked checked) {
         return switch (checked.validation) {
-            case TokenValidation.Valid valid -> new Access.Granted(valid.claims());
+            case TokenValidation.Valid valid -> {
+                granted.accept(valid.claims());
+                yield new Access.Granted(valid.claims());
+            }
             case TokenValidation.Invalid invalid -> {
                 refused.accept(invalid.error());
                 yield checked.revoked == null ? invalid.error().denied() : checked.revoked;

@@ -83,6 +83,7 @@ public final class Listener {
     private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
     private volatile @Nullable PemKeyCertOptions certificate;
     private volatile int port;
+    private volatile boolean standby;
     private volatile @Nullable String deployment;
     private volatile long renewal = -1;
     private volatile long keyCheck = -1;
@@ -108,6 +109,7 @@ public final class Listener {
         socketContext = new SocketContext(limits, budgets, tokens, documents,
                 stored, threads, clock, fatal, new AtomicInteger(),
                 ConcurrentHashMap.newKeySet(), tokens.connections());
+        tokens.onGranted(socketContext.connections()::used);
         connections = new Connections(limits, fatal);
         RestAccess access = new RestAccess(tokens);
         polling = new Polling(socketContext);
@@ -207,6 +209,11 @@ public final class Listener {
         return socketContext.connections();
     }
 
+    /** Sets whether {@code /health} says that another service has the documents. */
+    public void standBy(boolean waits) {
+        standby = waits;
+    }
+
     /** Accepts no new connections and requests, so that a load balancer uses another service. WebSockets remain open. */
     public void refuse() {
         for (HttpServer server : servers) {
@@ -249,6 +256,9 @@ public final class Listener {
         String problem = store.full();
         JsonObject.Builder health = JsonObject.builder().put("status", problem == null ? "ok" : problem)
                 .putIfPresent("attachments", ExternalBlobs.of(store).problem());
+        if (standby) {
+            health.put("standby", true);
+        }
         if (briefHealth) {
             return health.build();
         }

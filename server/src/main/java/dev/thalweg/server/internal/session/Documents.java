@@ -126,14 +126,21 @@ public final class Documents implements DocumentHost {
      * Closes all documents, and refuses to load any.
      *
      * @param reason for people, or null to load documents again
+     * @return completes when all are closed
      */
-    public void standBy(@Nullable String reason) {
+    public CompletableFuture<Void> standBy(@Nullable String reason) {
         standby = reason == null ? null : new ConnectError(503, reason, 1);
-        if (reason != null) {
-            entries.keySet().forEach(key -> {
-                var _ = close(key, reason);
-            });
-        }
+        return reason == null ? CompletableFuture.completedFuture(null) : CompletableFuture
+                .allOf(entries.keySet().stream().map(key -> close(key, reason)).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Completes when the monitor has been told of all edits that are stored now, which clients can read a moment earlier. */
+    public CompletableFuture<Void> editsReported() {
+        return CompletableFuture.allOf(entries.values().stream().map(entry -> {
+            CompletableFuture<Void> end = new CompletableFuture<>();
+            entry.loop.run(() -> entry.afterRound(end));
+            return end;
+        }).toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
@@ -268,6 +275,17 @@ public final class Documents implements DocumentHost {
                 tasks.add(work);
                 load();
             }
+        }
+
+        void afterRound(CompletableFuture<Void> end) {
+            if (session == null || gone) {
+                end.complete(null);
+                return;
+            }
+            CompletableFuture<Boolean> ran = new CompletableFuture<>();
+            session.run(document -> true, ran);
+            // The rounds before have queued their broadcasts on the loop by then.
+            var _ = ran.whenComplete((result, failure) -> loop.execute(() -> end.complete(null)));
         }
 
         private void endIfUnused() {

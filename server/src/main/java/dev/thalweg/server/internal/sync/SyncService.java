@@ -335,14 +335,12 @@ public final class SyncService implements SyncHost {
      * Releases all documents, and refuses to load any.
      *
      * @param reason for people, or null to load documents again
+     * @return completes when all are released
      */
-    public void standBy(@Nullable String reason) {
+    public CompletableFuture<Void> standBy(@Nullable String reason) {
         standby = reason == null ? null : Failure.temporary(503, reason);
-        if (reason != null) {
-            open().forEach(key -> {
-                var _ = release(key, reason);
-            });
-        }
+        return reason == null ? CompletableFuture.completedFuture(null) : CompletableFuture
+                .allOf(open().stream().map(key -> release(key, reason)).toArray(CompletableFuture<?>[]::new));
     }
 
     @Override

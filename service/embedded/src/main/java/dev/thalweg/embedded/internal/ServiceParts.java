@@ -27,9 +27,11 @@ import dev.thalweg.service.internal.retention.Deleted;
 import dev.thalweg.service.internal.retention.Retention;
 import dev.thalweg.service.internal.retention.ServiceSummaries;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -41,6 +43,9 @@ public final class ServiceParts {
     /** Validates the entries of signed documents. */
     public static final EntryCheck ENTRIES = new EntryCheck(JvmSignatures.VERIFIER, JvmSignatures.HASHING,
             ByzantineLimits.DEFAULT);
+
+    /* The default of the service, and the folder that the manual gives to applications. */
+    private static final Path USUAL_FOLDER = Path.of("thalweg-data");
 
     private final Shutdown shutdown;
     private final ServiceSummaries summaries;
@@ -75,7 +80,7 @@ public final class ServiceParts {
      * @param opened receives the journal of local-first documents when the server starts
      */
     public static ServiceParts on(Storage storage, Shutdown shutdown, ResourceLimits limits, boolean clustered,
-            Consumer<QueuedJournal> opened) throws IOException {
+            Consumer<QueuedJournal> opened) throws IOException, StoreException {
         shutdown.add(Part.STORAGE, storage);
         BlockingJournal journal = storage.documents() instanceof WriteHealth.Store store
                 ? new WatchedJournal(storage.journal(), store.writeHealth()) : storage.journal();
@@ -86,12 +91,16 @@ public final class ServiceParts {
             return queued;
         });
         parts.tables = storage.shared() ? storage.tables() : null;
+        if (storage.shared()) {
+            DoubtfulSettings.checkMove(USUAL_FOLDER, storage.documents());
+        }
         if (storage.shared() && !clustered) {
             try {
                 parts.lease = DocumentLease.request(storage.tables());
             } catch (SQLException e) {
                 throw new IOException("cannot look for other services of the database: " + e.getMessage(), e);
             }
+            shutdown.add(Part.HANDOVER, parts.lease::beginStop);
             shutdown.add(Part.OTHER_SERVICES, parts.lease);
         }
         return parts;
@@ -156,11 +165,12 @@ public final class ServiceParts {
      */
     public ThalwegServer start(ServerSettings settings, @Nullable Duration retention, Consumer<Deleted> deleted)
             throws ServerException {
-        ThalwegServer server = ThalwegServer.start(settings, store, this::openJournal);
+        ThalwegServer server = ThalwegServer.start(settings, store, this::openJournal, prepared -> {
+            if (lease != null) {
+                lease.guard(new Guarded(prepared));
+            }
+        });
         shutdown.add(Part.SERVER, server);
-        if (lease != null) {
-            lease.follow(problem -> server.standBy(problem != null));
-        }
         if (retention != null) {
             server.replicas().summaries().deleteHistory();
             shutdown.add(Part.RETENTION, Retention.start(store, retention, System::currentTimeMillis, deleted));
@@ -170,5 +180,17 @@ public final class ServiceParts {
         }
         summaries.start(server, store);
         return server;
+    }
+
+    private record Guarded(ThalwegServer server) implements DocumentLease.Service {
+        @Override
+        public CompletableFuture<?> standBy(boolean waits) {
+            return server.standBy(waits);
+        }
+
+        @Override
+        public Duration idleTime() {
+            return server.connections().idleTime();
+        }
     }
 }

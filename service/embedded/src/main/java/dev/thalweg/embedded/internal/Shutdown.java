@@ -11,15 +11,17 @@ public final class Shutdown {
     public enum Part {
         /** {@code /ready} fails first, so that load balancers send new clients elsewhere. */
         READINESS,
+        /** Asking for the lease of the documents, and yielding it. */
+        HANDOVER,
         /** The row in the database that shows other nodes which links this one has. */
         RELEASE,
         /** The clients of an embedded service that are in other processes. */
         REMOTE_CLIENTS,
-        /** Listeners of edits catch up while they can still open documents. */
+        /** Clients in this process send their edits, and listeners catch up while they can still open documents. */
         PENDING_EDITS,
         /** The deletion of tenants, and the search for changes of them. */
         TENANTS,
-        /** Clients in this process, which send their last edits. */
+        /** Clients in this process, which wait for the edits that remain. */
         OWN_CLIENTS,
         /** The search for unreferenced parts, which opens documents. */
         COLLECTION,

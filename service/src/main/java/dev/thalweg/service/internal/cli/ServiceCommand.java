@@ -2,6 +2,7 @@ package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.embedded.internal.BucketSettings;
 import dev.thalweg.embedded.internal.DataFolder;
+import dev.thalweg.embedded.internal.DoubtfulSettings;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.Shutdown;
@@ -175,6 +176,7 @@ public final class ServiceCommand {
             if (postgres != null && (options.memory() || options.data() != null)) {
                 throw new IllegalArgumentException("--database cannot be combined with --data or --memory");
             }
+            DoubtfulSettings.requireExpanded(options.folder());
             if (!Files.exists(options.folder())) {
                 // A URL must not become a new folder.
                 var _ = Place.Folder.named(options.folder().toString());

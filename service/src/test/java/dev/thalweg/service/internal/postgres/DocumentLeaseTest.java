@@ -10,16 +10,23 @@ import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.server.storage.DocumentKey;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /** Services that share a database without a cluster, as in a rolling deployment. */
 @Tag("slow")
@@ -112,6 +119,131 @@ class DocumentLeaseTest {
             assertThat(holders(leases)).isLessThanOrEqualTo(1);
             await().atMost(LIMIT).until(() -> holders(leases) == 1);
             leases.forEach(DocumentLease::close);
+        }
+    }
+
+    /** A service whose users and documents the test controls. */
+    private static final class Stub implements DocumentLease.Service {
+        volatile Duration idle = Duration.ofHours(1);
+        volatile boolean waits;
+        volatile CompletableFuture<?> closed = CompletableFuture.completedFuture(true);
+
+        Stub(DocumentLease lease) {
+            lease.guard(this);
+        }
+
+        @Override
+        public CompletableFuture<?> standBy(boolean wanted) {
+            waits = wanted;
+            return closed;
+        }
+
+        @Override
+        public Duration idleTime() {
+            return idle;
+        }
+    }
+
+    private static void stays(int seconds, Callable<Boolean> condition) throws Exception {
+        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds); System.nanoTime() - end < 0;) {
+            assertThat(condition.call()).isTrue();
+            Thread.sleep(50);
+        }
+    }
+
+    @Test
+    void theHolderKeepsTheLeaseUntilItsDocumentsAreClosed() throws Exception {
+        try (PostgresDatabase database = PostgresDatabase.open(TestDatabase.create());
+                DocumentLease first = DocumentLease.request(database.pool());
+                DocumentLease second = DocumentLease.request(database.pool())) {
+            Stub holder = new Stub(first);
+            Stub asker = new Stub(second);
+            holder.closed = new CompletableFuture<>();
+            asker.idle = Duration.ZERO;
+            await().atMost(LIMIT).until(() -> holder.waits);
+            stays(7, () -> asker.waits);
+
+            holder.idle = Duration.ZERO;
+            await("a user arrives meanwhile").atMost(LIMIT).until(() -> !holder.waits);
+
+            holder.closed = CompletableFuture.completedFuture(true);
+            holder.idle = Duration.ofSeconds(10);
+            await().atMost(LIMIT).until(() -> !asker.waits);
+            assertThat(holder.waits).isTrue();
+        }
+    }
+
+    @Test
+    void aServiceWaitsForTheUsersForWhomItHasAsked() throws Exception {
+        try (PostgresDatabase database = PostgresDatabase.open(TestDatabase.create());
+                DocumentLease first = DocumentLease.request(database.pool());
+                DocumentLease second = DocumentLease.request(database.pool())) {
+            Stub blue = new Stub(first);
+            Stub green = new Stub(second);
+            green.idle = Duration.ZERO;
+            await().atMost(LIMIT).until(() -> !green.waits);
+
+            // The client pauses, and then the proxy sends it to the other service.
+            green.idle = Duration.ofHours(1);
+            blue.idle = Duration.ZERO;
+            stays(3, () -> blue.waits);
+
+            // As soon as the lease has been there for that long, this means that the user has come, and left again.
+            green.idle = Duration.ofSeconds(10);
+            await().atMost(Duration.ofSeconds(30)).until(() -> !blue.waits);
+        }
+    }
+
+    @Test
+    void aServiceThatStopsYieldsOnlyAtItsEnd() throws Exception {
+        try (PostgresDatabase database = PostgresDatabase.open(TestDatabase.create())) {
+            DocumentLease first = DocumentLease.request(database.pool());
+            try (first; DocumentLease second = DocumentLease.request(database.pool())) {
+                Stub holder = new Stub(first);
+                Stub asker = new Stub(second);
+                first.beginStop();
+                asker.idle = Duration.ZERO;
+                stays(3, () -> !holder.waits && asker.waits);
+                first.close();
+                await().atMost(LIMIT).until(() -> !asker.waits);
+            }
+        }
+    }
+
+    @Test
+    void afterAnOutageAStandbyWaitsForTheHolder(@TempDir Path folder) throws Exception {
+        AtomicBoolean reconnects = new AtomicBoolean(true);
+        try (RestartableServer server = new RestartableServer(folder)) {
+            PostgresDatabase.open(server.settings()).close();
+            PGSimpleDataSource tables = new PGSimpleDataSource();
+            PGSimpleDataSource slow = new PGSimpleDataSource() {
+                private static final long serialVersionUID = 1L;
+
+                @Override
+                public Connection getConnection() throws SQLException {
+                    if (!reconnects.get()) {
+                        throw new SQLException("the pool has not reconnected yet");
+                    }
+                    return super.getConnection();
+                }
+            };
+            for (PGSimpleDataSource source : List.of(tables, slow)) {
+                source.setUrl("jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres?currentSchema=thalweg");
+                source.setUser("postgres");
+            }
+            try (DocumentLease first = DocumentLease.request(slow);
+                    DocumentLease second = DocumentLease.request(tables)) {
+                reconnects.set(false);
+                server.stop();
+                stays(6, () -> second.problem() != null);
+                server.start();
+                stays(3, () -> second.problem() != null);
+                reconnects.set(true);
+                stays(7, () -> first.problem() == null && second.problem() != null);
+
+                reconnects.set(false);
+                await("a holder that stays away is replaced").atMost(LIMIT).until(() -> second.problem() == null);
+            }
         }
     }
 

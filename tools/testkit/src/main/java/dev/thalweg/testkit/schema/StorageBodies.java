@@ -35,6 +35,7 @@ final class StorageBodies {
             new Definition("Health", "The state of the service.", object(
                     required("status", TEXT, "ok, or the reason why clients cannot write."),
                     optional("attachments", TEXT, "The problem of the bucket of attachments, if it has one."),
+                    optional("standby", BOOLEAN, "True if another service of its database has the documents."),
                     optional("documents", INTEGER, "Service documents in memory. Absent if the service has metrics."),
                     optional("connections", INTEGER, "Connected clients. Absent if the service has metrics."))),
             new Definition("NewDocument", "A document to create.", object(
