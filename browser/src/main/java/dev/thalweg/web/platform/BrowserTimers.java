@@ -82,6 +82,15 @@ public final class BrowserTimers implements Timers, WakeUps {
         return () -> abort(watch);
     }
 
+    @Override
+    public boolean isUnattended() {
+        return unattended();
+    }
+
+    /* backend/attendance.ts sets this function, and sends the event thalweg-resume. */
+    @JSBody(script = "var test = globalThis[Symbol.for('thalweg.unattended')]; return !!test && test();")
+    private static native boolean unattended();
+
     /*
      * No event reports a sleep during which the page stays visible, but it leaves a gap between two runs of a timer. A
      * hidden page has such gaps anyway, and is checked when it becomes visible. Simulated pages in Node.js must not keep
@@ -90,18 +99,20 @@ public final class BrowserTimers implements Timers, WakeUps {
     @JSBody(params = "listener", script = """
             var control = new AbortController(), page = globalThis.document, last = Date.now();
             if (page && globalThis.addEventListener) {
-              var wake = function() { if (!page.hidden) listener(); };
+              var always = function() { listener(); }, wake = function() { if (!page.hidden) listener(); };
               var timer = setInterval(function() {
                 var before = last;
                 last = Date.now();
                 if (last - before > 10000) wake();
               }, 1000);
               if (timer.unref) timer.unref();
-              addEventListener('online', wake);
+              addEventListener('online', always);
+              addEventListener('thalweg-resume', always);
               page.addEventListener('visibilitychange', wake);
               control.signal.onabort = function() {
                 clearInterval(timer);
-                removeEventListener('online', wake);
+                removeEventListener('online', always);
+                removeEventListener('thalweg-resume', always);
                 page.removeEventListener('visibilitychange', wake);
               };
             }

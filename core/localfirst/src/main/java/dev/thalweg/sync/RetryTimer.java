@@ -5,6 +5,7 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.platform.internal.Backoff;
+import dev.thalweg.platform.internal.RetryWait;
 import org.jspecify.annotations.Nullable;
 
 /** Schedules the retries of one task with exponential backoff. */
@@ -25,7 +26,7 @@ final class RetryTimer {
     /** Schedules a retry in place of a pending one, after the delay that the failure requests or a longer one. */
     void schedule(Failure failure, Runnable task) {
         cancel();
-        pending = timers.schedule(Math.max(backoff.next(), failure.retryAfterMillis()), () -> {
+        pending = new RetryWait(timers, backoff.next(), failure, backoff, () -> {
             pending = null;
             task.run();
         });

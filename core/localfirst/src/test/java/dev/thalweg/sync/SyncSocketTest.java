@@ -358,11 +358,31 @@ class SyncSocketTest {
         Typist bob = new Typist("bob");
         service.lines.get(0).lost = true;
         bob.type("abc");
-        service.sleepers.forEach(WakeUps.Listener::wokeUp);
+        List.copyOf(service.sleepers).forEach(WakeUps.Listener::wokeUp);
         service.pass(10_000);
         assertThat(ada.text.text()).isEqualTo("abc");
         assertThat(service.lines).hasSize(3);
         assertThat(service.sleepers).hasSize(2);
+    }
+
+    @Test
+    void aWakeUpEndsTheWaitForTheNextAttemptUnlessTheSessionIsStopped() {
+        Typist ada = new Typist("ada");
+        service.refusal = Failure.temporary(503, "restarting");
+        service.lines.get(0).lost = true;
+        ada.type("abc");
+        service.pass(MINUTE);
+        for (int failures = ada.failures.size(); ada.failures.size() == failures;) {
+            service.pass(100);
+        }
+        service.refusal = null;
+
+        List.copyOf(service.sleepers).forEach(WakeUps.Listener::wokeUp);
+        service.pass(1_000);
+        assertThat(ada.session.acknowledgedEvents()).isEqualTo(3);
+
+        ada.session.stop();
+        assertThat(service.sleepers).isEmpty();
     }
 
     @Test

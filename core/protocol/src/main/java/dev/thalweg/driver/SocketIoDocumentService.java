@@ -14,6 +14,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.internal.WakeUps;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.WriteScopes;
@@ -108,7 +109,10 @@ final class SocketIoDocumentService implements DocumentService {
     public Subscription load(Outcome<@Nullable Loaded> outcome) {
         closeEarlySocket();
         try {
-            early = new EarlySocket(platform.sockets(), endpoint.socket(documentId));
+            // It needs no token, and on the application's port it would keep a session alive.
+            if (!(platform.timers() instanceof WakeUps page && page.isUnattended())) {
+                early = new EarlySocket(platform.sockets(), endpoint.socket(documentId));
+            }
         } catch (RuntimeException e) {
             // A page that may not open sockets can still read the document. Its first connection gets the same error.
         }

@@ -45,6 +45,34 @@ class WakeUpIT extends OrderForms {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {ONLINE, VISIBLE})
+    void aPageThatWakesDoesNotWaitForItsNextAttempt(String wakeUp) throws IOException {
+        try (var proxy = new ResettingProxy(URI.create(service.address()).getPort())) {
+            browser.expect("WebSocket");
+            Page ada = open(proxy);
+            // The page wakes at the start of a long wait, and reports whether an attempt begins in its first half.
+            ada.evaluate("""
+                    () => {
+                        const stop = container.on("reconnectScheduled", ({ delayMillis }) => {
+                            if (delayMillis > 2000) {
+                                stop();
+                                setTimeout(() => (window.early ??= false), delayMillis / 2);
+                                container.on("connectionStateChanged", () => (window.early ??= true));
+                                setTimeout(() => %s);
+                            }
+                        });
+                    }""".formatted(wakeUp));
+            proxy.refuse(true);
+            proxy.cut();
+
+            ada.waitForCondition(() -> ada.evaluate("window.early") != null);
+
+            assertEquals(true, ada.evaluate("early"));
+            ada.close();
+        }
+    }
+
     @Test
     void anAnsweredPingAndADisconnectedPageChangeNothing() throws IOException {
         try (var proxy = new ResettingProxy(URI.create(service.address()).getPort())) {

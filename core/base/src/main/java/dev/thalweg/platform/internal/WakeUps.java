@@ -13,4 +13,9 @@ public interface WakeUps {
 
     /** Calls a listener until the result is cancelled. */
     Subscription onWakeUp(Listener listener);
+
+    /** Returns whether the user has been away for so long that a request must not keep their session alive. */
+    default boolean isUnattended() {
+        return false;
+    }
 }

@@ -14,6 +14,7 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.platform.internal.Backoff;
 import dev.thalweg.platform.internal.RetryPolicy;
+import dev.thalweg.platform.internal.RetryWait;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Scopes;
@@ -242,7 +243,7 @@ public final class Connection {
         }
         double delay = Math.max(wait < 0 ? backoff.next() : wait, failure.retryAfterMillis());
         stopTimer();
-        timer = timers.schedule(delay, () -> {
+        timer = new RetryWait(timers, delay, failure, backoff, () -> {
             timer = null;
             if (wanted && state == ConnectionState.DISCONNECTED) {
                 open(failure.message());

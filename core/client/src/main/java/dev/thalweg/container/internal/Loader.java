@@ -20,6 +20,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.internal.Backoff;
 import dev.thalweg.platform.internal.RetryPolicy;
+import dev.thalweg.platform.internal.RetryWait;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
@@ -137,7 +138,7 @@ public final class Loader {
         prepared.cancel();
         tries++;
         if (useful && tries < services.options().loadAttempts()) {
-            services.timers().schedule(Math.max(backoff.next(), failure.retryAfterMillis()), () -> load());
+            var _ = new RetryWait(services.timers(), backoff.next(), failure, backoff, () -> load());
         } else {
             outcome.failed(failure);
         }

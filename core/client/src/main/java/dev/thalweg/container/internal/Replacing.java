@@ -16,6 +16,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.internal.RetryWait;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -89,7 +90,8 @@ final class Replacing {
                         if ((failure.retryable() || failure.code() == Connection.GONE) && !previous.disposed()) {
                             double delay = Math.max(failure.retryAfterMillis(),
                                     previous.services.options().maximumBackoffMillis());
-                            later(delay);
+                            var _ = new RetryWait(previous.services.timers(), delay, failure, null,
+                                    Replacing.this::startAgain);
                             previous.events.tell(new ContainerEvent.ReconnectScheduled(delay, failure));
                         } else {
                             previous.connection.close(failure);
@@ -98,12 +100,10 @@ final class Replacing {
                 });
     }
 
-    private void later(double millis) {
-        previous.services.timers().schedule(millis, () -> {
-            if (!previous.disposed()) {
-                start();
-            }
-        });
+    private void startAgain() {
+        if (!previous.disposed()) {
+            start();
+        }
     }
 
     private void on(ContainerRuntime container, ContainerEvent event) {
@@ -157,7 +157,7 @@ final class Replacing {
                 }
             }
             transfer.unsent.addAll(container.submissions.refused);
-            later(previous.services.options().maximumBackoffMillis());
+            previous.services.timers().schedule(previous.services.options().maximumBackoffMillis(), this::startAgain);
         } else if (container.connectionState() == ConnectionState.CONNECTED) {
             sending = true;
             if (uploadsBlob(container)) {
