@@ -37,8 +37,8 @@ import org.springframework.context.annotation.Import;
  * <li><b>JSON.</b> With Jackson, controllers can accept and return {@code JsonValue}.
  * <li><b>WebFlux.</b> {@code thalweg-spring-boot-starter} would switch an application to Spring MVC, so it refuses to
  * start one that has only WebFlux filters. Use {@code thalweg-spring-boot} there.
- * <li><b>Tests.</b> If the properties of a test name no service, or another test context has their folder, the context
- * gets a service in memory and logs a warning.
+ * <li><b>Tests.</b> A test context gets an embedded service in memory, unless the test itself names a folder or a
+ * database that no other context has. The log says which.
  * <li><b>Shutdown.</b> The web server and the executors stop first, and then an embedded service. Beans are destroyed
  * after that, so {@code @PreDestroy} methods cannot use the client.
  * </ul>

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
@@ -24,10 +25,11 @@ import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives the context of a test a service in memory if it could not start otherwise: it has no service, or another context
- * has its folder or the documents of its database. Only Spring's test framework loads this class.
+ * Gives the context of a test a service in memory, unless the test names a folder or a database that no other context has.
+ * Otherwise it would change the developer's documents, or could not start. Only Spring's test framework loads this class.
  */
 final class ServiceForTests implements ContextCustomizerFactory {
+    private static final Log LOG = LogFactory.getLog(ServiceForTests.class);
     /* The contexts that use a database without a cluster, by its URL. The framework keeps them open. */
     private static final Map<String, Reference<ConfigurableApplicationContext>> DATABASES = new HashMap<>();
 
@@ -45,7 +47,7 @@ final class ServiceForTests implements ContextCustomizerFactory {
                 @Override
                 public @Nullable Object postProcessBeforeInstantiation(Class<?> type, String name) {
                     if (type == ThalwegProperties.class) {
-                        select(context);
+                        select(context, List.of(merged.getActiveProfiles()));
                     }
                     return null;
                 }
@@ -53,32 +55,45 @@ final class ServiceForTests implements ContextCustomizerFactory {
         }
     }
 
-    private static void select(ConfigurableApplicationContext context) {
+    private static void select(ConfigurableApplicationContext context, List<String> profiles) {
         ConfigurableEnvironment environment = context.getEnvironment();
         Binder binder = Binder.get(environment);
-        String reason = reasonForMemory(binder, context);
+        if (!text(binder, "url").isEmpty() || binder.bind("thalweg.embedded.in-memory", Boolean.class).orElse(false)) {
+            return;
+        }
+        PropertiesOfTest ofTest = new PropertiesOfTest(environment, profiles);
+        String folder = text(binder, "embedded.data");
+        boolean hasDatabase = !text(binder, "embedded.database.url").isEmpty();
+        String storage = hasDatabase ? "thalweg.embedded.database.url" : "thalweg.embedded.data";
+        boolean isOfApplication = (hasDatabase || !folder.isEmpty()) && !ofTest.has(storage);
+        String reason = isOfApplication ? "only the application sets " + storage + ", and not the test"
+                : obstacle(binder, context);
         if (reason == null) {
+            // The URL can have a password.
+            LOG.warn("This test context keeps its Thalweg documents in "
+                    + (hasDatabase ? "the database" : "the folder " + folder) + ", because the test sets " + storage);
             return;
         }
         Map<String, Object> properties = new HashMap<>(Map.of("thalweg.embedded.in-memory", true,
                 "thalweg.embedded.data", "", "thalweg.embedded.database.url", "", "thalweg.embedded.s3.bucket", "",
-                "thalweg.embedded.port", 0, "thalweg.embedded.cluster.enabled", false));
+                "thalweg.embedded.cluster.enabled", false));
+        if (!isOfApplication || !ofTest.has("thalweg.embedded.port")) {
+            properties.put("thalweg.embedded.port", 0);
+        }
         if (text(binder, "tenant").isBlank()) {
             properties.put("thalweg.tenant", "test");
         }
         environment.getPropertySources().addFirst(new MapPropertySource("thalwegServiceForTests", properties));
-        LogFactory.getLog(ServiceForTests.class).warn("This test context has its Thalweg documents in memory, because "
-                + reason
+        LOG.warn("This test context has its Thalweg documents in memory, because " + reason
                 + ". To select that for all tests, set thalweg.embedded.in-memory=true, thalweg.embedded.port=0"
                 + " and an empty thalweg.embedded.data.");
     }
 
-    private static @Nullable String reasonForMemory(Binder binder, ConfigurableApplicationContext context) {
+    /* Returns why the service could not start as it is configured, or null. */
+    private static @Nullable String obstacle(Binder binder, ConfigurableApplicationContext context) {
         String folder = text(binder, "embedded.data");
         String database = text(binder, "embedded.database.url");
-        if (!text(binder, "url").isEmpty() || binder.bind("thalweg.embedded.in-memory", Boolean.class).orElse(false)) {
-            return null;
-        } else if (!database.isEmpty()) {
+        if (!database.isEmpty()) {
             boolean clustered = binder.bind("thalweg.embedded.cluster.enabled", Boolean.class)
                     .orElse(ClassUtils.isPresent(ClusterAddress.CLASS, ServiceForTests.class.getClassLoader()));
             return clustered || take(database, context) ? null : "another context uses the database";
