@@ -143,21 +143,26 @@ public final class DocumentTokens {
      * @throws Refusal if the user gets none
      */
     public String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId) throws Refusal {
-        return issue(user, tenantId, documentId, List.of(), Logins.NONE);
+        return issue(user, tenantId, documentId, List.of(), null, Logins.NONE);
     }
 
     /**
      * Returns such a token for a page. It ends with the login of this thread's request.
      *
-     * @param stated the scopes in which the page describes itself, and which permit nothing
+     * @param stated         the scopes in which the page describes itself, and which permit nothing
+     * @param sessionTimeout that of the request's session, or null
      */
     String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId, List<String> stated,
-            Logins logins) throws Refusal {
+            @Nullable Duration sessionTimeout, Logins logins) throws Refusal {
         try {
             Grant grant = grant(user, tenantId, documentId, Use.TOKEN);
             List<String> scopes = new ArrayList<>(grant.scopes());
             scopes.addAll(stated);
-            String token = grant.signer().sign(documentId, grant.user(), scopes,
+            // A longer token would outlast the session, which would then end while its user types.
+            TokenIssuer signer = sessionTimeout != null && sessionTimeout.compareTo(lifetime) < 0
+                    && BearerTokens.expiry(requireLogin(user)) == null
+                            ? grant.signer().withLifetime(sessionTimeout) : grant.signer();
+            String token = signer.sign(documentId, grant.user(), scopes,
                     Objects.requireNonNullElse(logins.of(grant), IssuerClaim.NONE));
             issued.increment();
             return token;

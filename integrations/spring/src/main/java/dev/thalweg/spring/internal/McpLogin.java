@@ -56,7 +56,7 @@ final class McpLogin {
             throw new SetupException("thalweg.mcp.url is set, but " + PROTOCOL + " is '" + protocol + "'.",
                     "Set that to STATELESS or STREAMABLE.");
         }
-        String servlet = environment.getProperty("spring.mvc.servlet.path", "").replaceFirst("/$", "");
+        String servlet = RoutePrefix.servletPath(environment);
         String path = environment.getProperty("spring.ai.mcp.server.streamable-http.mcp-endpoint", "/mcp");
         URI url = URI.create(settings.url());
         if (!url.getRawPath().endsWith(path)) {

@@ -6,8 +6,10 @@ import dev.thalweg.jvm.internal.IssuerClaim;
 import dev.thalweg.server.auth.internal.LocaleScope;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.rows.LinkedScope;
+import jakarta.servlet.http.HttpSession;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -35,8 +37,10 @@ import org.springframework.web.servlet.function.ServerResponse;
 public final class PageRoutes {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
     private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::");
+    private static final String TIMEOUT = "sessionTimeout";
 
     private final ThalwegProperties properties;
+    private final RoutePrefix prefix;
     private final DocumentTokens tokens;
     private final DocumentTokens.Logins logins;
     private final List<RowLink> links;
@@ -46,8 +50,9 @@ public final class PageRoutes {
     private final boolean hasSecurityFilters;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    PageRoutes(ThalwegProperties properties, DocumentTokens tokens, DocumentTokens.Logins logins, Service service,
-            List<RowLink> links, boolean hasSecurityFilters) {
+    PageRoutes(ThalwegProperties properties, RoutePrefix prefix, DocumentTokens tokens, DocumentTokens.Logins logins,
+            Service service, List<RowLink> links, boolean hasSecurityFilters) {
+        this.prefix = prefix;
         this.links = links;
         this.properties = properties;
         this.tokens = tokens;
@@ -82,18 +87,29 @@ public final class PageRoutes {
             ServerResponse found = contents == null ? null : contents.respond(request, user(request), tenant(request));
             return found != null ? found : ServerResponse.noContent().cacheControl(CacheControl.noStore()).build();
         }
+        Duration timeout = sessionTimeout(request);
+        JsonValue seconds = timeout == null ? null : JsonValue.of((double) timeout.toSeconds());
         try {
             String id = request.param("document").orElse("");
             List<String> stated = new ArrayList<>(LocaleScope.of(request.param("language").orElse("")));
             stated.addAll(linkedScopes(id, request.param("linked").orElse("")));
             Authentication user = user(request);
-            String token = tokens.issue(user, tenant(request), id, stated,
+            String token = tokens.issue(user, tenant(request), id, stated, timeout,
                     grant -> login(request, Objects.requireNonNull(user), grant));
-            return json(200, JsonObject.of("token", JsonValue.of(token)));
+            return json(200, JsonObject.builder().put("token", token).putIfPresent(TIMEOUT, seconds).build());
         } catch (DocumentTokens.Refusal refusal) {
-            return refusal.failure().code() != 403 ? refused(refusal)
-                    : json(403, body(refusal).putIfPresent("userId", userId(request)).build());
+            int status = refusal.failure().code();
+            // A page repeats its request after 503, which would keep the session alive, too.
+            return json(status, body(refusal).putIfPresent("userId", status == 403 ? userId(request) : null)
+                    .putIfPresent(TIMEOUT, status == 503 ? seconds : null).build());
         }
+    }
+
+    /* Returns null if the request has no session, or one that never expires. */
+    private static @Nullable Duration sessionTimeout(ServerRequest request) {
+        HttpSession session = request.servletRequest().getSession(false);
+        int seconds = session == null ? 0 : session.getMaxInactiveInterval();
+        return seconds > 0 ? Duration.ofSeconds(seconds) : null;
     }
 
     private List<String> linkedScopes(String documentId, String parts) throws DocumentTokens.Refusal {
@@ -168,7 +184,7 @@ public final class PageRoutes {
         }
         if (sharesPort) {
             // A path, so that pages use the scheme and host that they know, whatever proxies are in between.
-            return request.servletRequest().getContextPath() + properties.path();
+            return prefix.in(request.servletRequest());
         }
         URI own = URI.create(address);
         String host = request.servletRequest().getServerName();

@@ -2,7 +2,6 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
-import org.springframework.util.ClassUtils;
 
 /** Decides whether clients reach an embedded service through the port of the application. */
 /* Customizers can set an address or TLS files, so this is known only when the service starts. */
@@ -11,14 +10,10 @@ final class PortChoice {
     private final boolean hasFilter;
     private volatile boolean shared;
 
-    /** @param hasFilter whether the application has a {@link SharedPortFilter} */
+    /** @param hasFilter whether the application has a {@link SharedPortFilter}, and runs in Tomcat */
     PortChoice(ThalwegProperties properties, boolean hasFilter) {
         this.properties = properties;
         this.hasFilter = hasFilter;
-    }
-
-    static boolean hasTomcat() {
-        return ClassUtils.isPresent("org.apache.coyote.UpgradeToken", PortChoice.class.getClassLoader());
     }
 
     /** Makes the choice, and returns the settings for it. */

@@ -1,7 +1,6 @@
 package dev.thalweg.spring.internal;
 
 import jakarta.servlet.FilterChain;
-import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
@@ -31,22 +30,20 @@ final class PreloadFilter extends OncePerRequestFilter implements Ordered {
     private static final Map<String, String> IMPORT = Map.of("accept", MediaType.APPLICATION_JSON_VALUE,
             "x-requested-with", "XMLHttpRequest");
 
-    private final String path;
+    private final RoutePrefix prefix;
     private final FeatureRoutes features;
 
-    PreloadFilter(String path, FeatureRoutes features) {
+    PreloadFilter(RoutePrefix prefix, FeatureRoutes features) {
         this.features = features;
-        this.path = path;
+        this.prefix = prefix;
     }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        String uri = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String failed ? failed
-                : request.getRequestURI();
-        String prefix = request.getContextPath() + path;
-        boolean preload = uri.equals(prefix + "/token") || uri.equals(prefix + "/service");
-        boolean imported = uri.equals(prefix + SchemaRoute.PATH) && features.serves(HttpMethod.GET, SchemaRoute.PATH);
+        String route = prefix.routeOf(request);
+        boolean preload = route.equals("/token") || route.equals("/service");
+        boolean imported = route.equals(SchemaRoute.PATH) && features.serves(HttpMethod.GET, SchemaRoute.PATH);
         boolean changes = (preload || imported) && MediaType.ALL_VALUE.equals(request.getHeader(HttpHeaders.ACCEPT));
         chain.doFilter(changes ? new WithHeaders(request, preload ? PRELOAD : IMPORT) : request, response);
     }

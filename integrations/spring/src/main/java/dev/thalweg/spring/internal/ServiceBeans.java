@@ -21,11 +21,13 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -34,6 +36,8 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** The service, and the beans that use it. */
@@ -87,6 +91,13 @@ public final class ServiceBeans {
                 + " dev.thalweg.jvm.TokenIssuer and thalweg.key.");
     }
 
+    /* It is needed for all properties, also for those of beans that precede the post-processors. */
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static ConfigurationPropertiesBindHandlerAdvisor thalwegEmptyProperties(Environment environment) {
+        return handler -> new EmptyProperties(handler, environment);
+    }
+
     @Bean
     TenantKey thalwegKey(ThalwegProperties properties) {
         return new TenantKey(properties);
@@ -110,7 +121,8 @@ public final class ServiceBeans {
             RowLinks links) {
         if (properties.url().isEmpty()) {
             LocalService local = new LocalService(properties, context.getEnvironment(), key, events,
-                    new PortChoice(properties, context.containsBean(WebBeans.SHARED_PORT)),
+                    new PortChoice(properties,
+                            context.containsBean(WebBeans.SHARED_PORT) && WebBeans.runsInTomcat(context)),
                     Stream.concat(customizers.orderedStream(), Stream.<EmbeddedServiceCustomizer>of(links::customize))
                             .toList());
             links.attach(local.embedded());

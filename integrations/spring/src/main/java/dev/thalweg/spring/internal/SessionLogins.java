@@ -17,7 +17,11 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
+import jakarta.servlet.http.HttpSessionEvent;
+import jakarta.servlet.http.HttpSessionListener;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,6 +46,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * of the name, so that concurrent requests on several instances each add theirs, and none is overwritten. An id has
  * ended if a request has seen its attribute, and the session lacks it afterwards. That covers every way in which a
  * request can end its session, and needs no session events, which Spring Session publishes only for some stores.
+ * Only those events tell of a session that another request ends, such as that of an administrator.
  *
  * A login can copy the attributes to a new session. A concurrent request then takes their ids for ended, so an id is
  * used for new tokens only in the session that has created it.
@@ -49,7 +54,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * With Spring Session, a concurrent logout can miss a new attribute, so its StoredLogin is watched for a while.
  */
 final class SessionLogins extends OncePerRequestFilter
-        implements DocumentTokens.Logins, ApplicationListener<LogoutSuccessEvent>, Ordered {
+        implements DocumentTokens.Logins, ApplicationListener<LogoutSuccessEvent>, HttpSessionListener, Ordered {
     private static final String PREFIX = "thalweg.login.";
     private static final ScopedValue<WatchedRequest> CURRENT = ScopedValue.newInstance();
 
@@ -134,14 +139,35 @@ final class SessionLogins extends OncePerRequestFilter
             loginsIn(session).keySet().forEach(id -> session.removeAttribute(PREFIX + id));
             StoredLogin.end(CURRENT.get(), session);
         }
-        if (event.getAuthentication() instanceof RememberMeAuthenticationToken remembered) {
-            reportAllSessions(remembered);
+        if (event.getAuthentication() instanceof RememberMeAuthenticationToken || !CURRENT.isBound()
+                || !CURRENT.get().hadSession) {
+            reportAllSessions(event.getAuthentication());
         }
     }
 
+    @Override
+    public void sessionDestroyed(HttpSessionEvent event) {
+        // A stopping server destroys its filters, and then all sessions. Their pages can go on after its restart.
+        if (watches.isShutdown() || hasTimedOut(event.getSession())) {
+            return;
+        }
+        Map<String, String> logins = new HashMap<>(loginsIn(event.getSession()));
+        if (CURRENT.isBound()) {
+            // The end of the request tells whether a login has copied them to a new session.
+            logins.keySet().removeAll(CURRENT.get().seen.keySet());
+        }
+        logins.forEach(this::report);
+    }
+
+    /* Its tokens have expired by then. */
+    private static boolean hasTimedOut(HttpSession session) {
+        return session.getMaxInactiveInterval() > 0 && Duration.ofSeconds(session.getMaxInactiveInterval())
+                .compareTo(Duration.between(Instant.ofEpochMilli(session.getLastAccessedTime()), Instant.now())) <= 0;
+    }
+
     /*
-     * Remember-me has replaced a session that was lost, as in a restart, and whose ids other tabs may still use. So all
-     * tokens of the user end, and the other devices get new ones.
+     * Without a session, tokens have no id. Or remember-me has replaced a session that was lost, as in a restart, and whose
+     * ids other tabs may still use. So all tokens of the user end, and the other devices get new ones.
      */
     private void reportAllSessions(Authentication user) {
         try {

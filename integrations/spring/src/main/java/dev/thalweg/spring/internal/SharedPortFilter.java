@@ -25,13 +25,13 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
     private static final Set<String> FIRST_SEGMENTS = Set.of("documents", "deltas", "repos", "socket.io", "ws",
             "api", "health");
 
-    private final String path;
+    private final RoutePrefix prefix;
     private final Supplier<LocalService> service;
     private final FeatureRoutes features;
 
-    SharedPortFilter(String path, Supplier<LocalService> service, FeatureRoutes features) {
+    SharedPortFilter(RoutePrefix prefix, Supplier<LocalService> service, FeatureRoutes features) {
         this.features = features;
-        this.path = path;
+        this.prefix = prefix;
         this.service = service;
     }
 
@@ -39,18 +39,16 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         // Not decoded, so that the service reads what the client has sent.
-        String uri = request.getRequestURI();
-        String prefix = request.getContextPath() + path;
-        if (!uri.startsWith(prefix + "/") || isOfStarter(uri.substring(prefix.length()))
-                || !service.get().sharesPort()) {
+        String route = prefix.routeOf(request);
+        if (route.isEmpty() || isOfStarter(route) || !service.get().sharesPort()) {
             chain.doFilter(request, response);
             return;
         }
-        String first = uri.substring(prefix.length() + 1).split("/", 2)[0];
-        ServerHttpObservationFilter.findObservationContext(request).ifPresent(
-                context -> context.setPathPattern(path + (FIRST_SEGMENTS.contains(first) ? "/" + first : "") + "/**"));
+        String first = route.substring(1).split("/", 2)[0];
+        ServerHttpObservationFilter.findObservationContext(request).ifPresent(context -> context
+                .setPathPattern(prefix.path() + (FIRST_SEGMENTS.contains(first) ? "/" + first : "") + "/**"));
         String query = request.getQueryString();
-        String target = uri.substring(prefix.length()) + (query == null ? "" : "?" + query);
+        String target = route + (query == null ? "" : "?" + query);
         boolean upgrade = request.getMethod().equals("GET")
                 && "websocket".equalsIgnoreCase(request.getHeader("upgrade"));
         if (upgrade || !request.isAsyncSupported()) {

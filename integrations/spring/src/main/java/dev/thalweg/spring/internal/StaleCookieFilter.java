@@ -3,7 +3,6 @@ package dev.thalweg.spring.internal;
 import dev.thalweg.server.auth.internal.Revocation;
 import dev.thalweg.server.internal.Postponement;
 import jakarta.servlet.FilterChain;
-import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
@@ -36,23 +35,20 @@ final class StaleCookieFilter extends OncePerRequestFilter implements Applicatio
     static final int ORDER = HIGHEST_PRECEDENCE + 60;
     private static final ScopedValue<HttpServletRequest> CURRENT = ScopedValue.newInstance();
 
-    private final String path;
+    private final RoutePrefix prefix;
     private final BiConsumer<Revocation.Target, Postponement.Store> later;
     /* The cookies of the last minute's logouts, by the ids of their sessions. */
     private final Map<String, Set<String>> stale = new ConcurrentHashMap<>();
 
-    StaleCookieFilter(String path, BiConsumer<Revocation.Target, Postponement.Store> later) {
-        this.path = path;
+    StaleCookieFilter(RoutePrefix prefix, BiConsumer<Revocation.Target, Postponement.Store> later) {
+        this.prefix = prefix;
         this.later = later;
     }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        String uri = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String failed ? failed
-                : request.getRequestURI();
-        HttpServletRequest visible = uri.startsWith(request.getContextPath() + path + "/")
-                ? new WithoutStaleCookies(request) : request;
+        HttpServletRequest visible = prefix.routeOf(request).isEmpty() ? request : new WithoutStaleCookies(request);
         try {
             ScopedFilters.proceed(ScopedValue.where(CURRENT, request), chain, visible, response);
         } finally {

@@ -1,18 +1,23 @@
 package dev.thalweg.spring.internal;
 
 import dev.thalweg.spring.RowLink;
+import jakarta.servlet.ServletContext;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.ServerResponse;
 
@@ -37,22 +42,37 @@ public final class WebBeans {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return new ServiceBeans.OnEmbedded().matches(context, metadata)
-                    && context.getEnvironment().getProperty("thalweg.embedded.shared-port", Boolean.class,
-                            PortChoice.hasTomcat());
+                    && context.getEnvironment().getProperty("thalweg.embedded.shared-port", Boolean.class, hasTomcat());
         }
+    }
+
+    private static boolean hasTomcat() {
+        return ClassUtils.isPresent("org.apache.coyote.UpgradeToken", WebBeans.class.getClassLoader());
+    }
+
+    /** An application can have Tomcat's classes and run in another server. Spring's mock stands for the one that it has. */
+    static boolean runsInTomcat(ApplicationContext context) {
+        ServletContext server = context instanceof WebApplicationContext web ? web.getServletContext() : null;
+        // Unlike this name, the server's info can be configured.
+        return hasTomcat() && (server == null || server.getClass().getName().startsWith("org.apache.catalina.")
+                || server.getClass().getName().startsWith("org.springframework."));
+    }
+
+    @Bean
+    RoutePrefix thalwegRoutePrefix(ThalwegProperties properties, Environment environment) {
+        return RoutePrefix.of(properties, environment);
     }
 
     /* Filters are created with the web server. The service, and the beans that it needs, must not be that early. */
     @Bean(SHARED_PORT)
     @Conditional(OnSharedPort.class)
-    SharedPortFilter thalwegSharedPort(ThalwegProperties properties, ObjectProvider<Service> service,
-            FeatureRoutes features) {
-        if (!PortChoice.hasTomcat()) {
+    SharedPortFilter thalwegSharedPort(ThalwegProperties properties, RoutePrefix prefix,
+            ObjectProvider<Service> service, FeatureRoutes features, ApplicationContext context) {
+        if (Boolean.TRUE.equals(properties.embedded().sharedPort()) && !runsInTomcat(context)) {
             throw new SetupException("thalweg.embedded.shared-port needs Tomcat.",
                     "Use Spring Boot's default web server, or remove the property.");
         }
-        return new SharedPortFilter(properties.path(), SingletonSupplier.of(() -> (LocalService) service.getObject()),
-                features);
+        return new SharedPortFilter(prefix, SingletonSupplier.of(() -> (LocalService) service.getObject()), features);
     }
 
     @Bean
@@ -67,16 +87,16 @@ public final class WebBeans {
 
     @Bean
     RouterFunction<ServerResponse> thalwegRoutes(ThalwegProperties properties, DocumentTokens tokens, Service service,
-            FeatureRoutes features, SessionLogins logins, ObjectProvider<RowLink> links,
+            RoutePrefix prefix, FeatureRoutes features, SessionLogins logins, ObjectProvider<RowLink> links,
             ConfigurableApplicationContext context) {
         boolean hasSecurityFilters = context.containsBean("springSecurityFilterChain");
-        return new PageRoutes(properties, tokens, logins, service, links.stream().toList(), hasSecurityFilters)
+        return new PageRoutes(properties, prefix, tokens, logins, service, links.stream().toList(), hasSecurityFilters)
                 .routes(features);
     }
 
     @Bean
-    StaleCookieFilter thalwegStaleCookies(ThalwegProperties properties, ObjectProvider<LoginRevoker> revoker) {
-        return new StaleCookieFilter(properties.path(), (target, store) -> revoker.getObject().add(target, store));
+    StaleCookieFilter thalwegStaleCookies(RoutePrefix prefix, ObjectProvider<LoginRevoker> revoker) {
+        return new StaleCookieFilter(prefix, (target, store) -> revoker.getObject().add(target, store));
     }
 
     @Bean
@@ -91,8 +111,8 @@ public final class WebBeans {
     }
 
     @Bean
-    PreloadFilter thalwegPreloads(ThalwegProperties properties, FeatureRoutes features) {
-        return new PreloadFilter(properties.path(), features);
+    PreloadFilter thalwegPreloads(RoutePrefix prefix, FeatureRoutes features) {
+        return new PreloadFilter(prefix, features);
     }
 
     @Bean
@@ -104,7 +124,7 @@ public final class WebBeans {
     @Bean
     @Conditional(OnWebhookSecret.class)
     WebhookFilter thalwegWebhooks(ThalwegProperties properties, ConfigurableApplicationContext context,
-            EditEvents events) {
-        return new WebhookFilter(properties, context, events);
+            RoutePrefix prefix, EditEvents events) {
+        return new WebhookFilter(properties, prefix, context, events);
     }
 }

@@ -7,7 +7,6 @@ import jakarta.servlet.FilterChain;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.Objects;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.Ordered;
 import org.springframework.web.filter.OncePerRequestFilter;
@@ -22,27 +21,27 @@ final class WebhookFilter extends OncePerRequestFilter implements Ordered {
     private static final int ORDER = -200;
     private static final int MAX_BYTES = 1 << 20;
 
-    private final String path;
+    private final RoutePrefix prefix;
     private final WebhookVerifier verifier;
     private final ApplicationEventPublisher publisher;
     private final EditEvents edits;
 
-    WebhookFilter(ThalwegProperties properties, ApplicationEventPublisher publisher, EditEvents edits) {
+    WebhookFilter(ThalwegProperties properties, RoutePrefix prefix, ApplicationEventPublisher publisher,
+            EditEvents edits) {
         try {
             verifier = new WebhookVerifier(properties.webhookSecret());
         } catch (IllegalArgumentException e) {
             throw new SetupException("thalweg.webhook-secret is not the secret of a webhook.",
                     "Set it to the value that the service returned when the webhook was registered. It begins with whsec_.");
         }
-        path = properties.path() + "/webhook";
+        this.prefix = prefix;
         this.publisher = publisher;
         this.edits = edits;
     }
 
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
-        return !request.getMethod().equals("POST")
-                || !path.equals(request.getServletPath() + Objects.toString(request.getPathInfo(), ""));
+        return !request.getMethod().equals("POST") || !prefix.routeOf(request).equals("/webhook");
     }
 
     @Override

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.AccessRevoker;
@@ -14,6 +16,7 @@ import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
 import java.net.HttpCookie;
 import java.net.InetAddress;
@@ -54,6 +57,7 @@ import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
 import org.springframework.security.oauth2.client.registration.InMemoryClientRegistrationRepository;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.util.UriComponentsBuilder;
@@ -63,6 +67,7 @@ import org.springframework.web.util.UriComponentsBuilder;
 class LogoutsTest {
     private static final AtomicReference<Runnable> DURING_LOGOUT = new AtomicReference<>(() -> {});
     private static final AtomicReference<Runnable> DURING_AUTHORIZER = new AtomicReference<>(() -> {});
+    private static final AtomicReference<HttpSession> REGISTERED = new AtomicReference<>();
     private static OidcProvider provider;
     private static ConfigurableApplicationContext shop;
 
@@ -122,6 +127,11 @@ class LogoutsTest {
             request.logout();
         }
 
+        @GetMapping("/stateless-logout")
+        void logOutWithoutSession(HttpServletRequest request) throws ServletException {
+            request.logout();
+        }
+
         @PostMapping("/invalidate")
         void invalidate(HttpServletRequest request) {
             request.getSession().invalidate();
@@ -131,6 +141,16 @@ class LogoutsTest {
         void invalidateAndFail(HttpServletRequest request) throws IOException {
             request.getSession().invalidate();
             throw new IOException("the controller of the test fails");
+        }
+
+        @PostMapping("/register")
+        void register(HttpSession session) {
+            REGISTERED.set(session);
+        }
+
+        @PostMapping("/end-registered")
+        void endRegistered() {
+            REGISTERED.get().invalidate();
         }
 
         @PostMapping("/new-id")
@@ -290,6 +310,62 @@ class LogoutsTest {
     }
 
     @Test
+    void aSessionThatAnotherRequestEndsLosesItsTokens() throws Exception {
+        Device laptop = new Device(shop).logIn();
+        Device administrator = new Device(shop).logIn();
+        String token = laptop.token();
+        String other = administrator.token();
+        laptop.post("/register", "");
+
+        administrator.post("/end-registered", "");
+
+        laptop.awaitRevoked(token);
+        assertThat(administrator.opens(other)).isTrue();
+    }
+
+    @Test
+    void aLoginThatMigratesTheSessionKeepsItsTokens() throws Exception {
+        Device laptop = new Device(shop).logIn();
+        Device phone = new Device(shop).logIn();
+        String token = laptop.token();
+        String later = phone.token();
+
+        laptop.post("/migrating-login", "username=ada&password=secret");
+        phone.post("/logout", "");
+
+        phone.awaitRevoked(later);
+        assertThat(laptop.opens(token)).isTrue();
+    }
+
+    @Test
+    void aLogoutWithoutASessionEndsTheTokensOfItsUser() throws Exception {
+        Device device = new Device(shop);
+        String token = TestApplication
+                .json(TestApplication.get(device.port(), "dora", "/thalweg/token?document=plan").body())
+                .string("token");
+        assertThat(device.opens(token)).isTrue();
+
+        HttpResponse<String> response = TestApplication.get(device.port(), "dora", "/stateless-logout");
+
+        assertThat(response.headers().allValues("Set-Cookie")).noneMatch(cookie -> cookie.startsWith("JSESSIONID"));
+        device.awaitRevoked(token);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1800, 600", "120, 120", "0, 600"})
+    void theResponseNamesTheTimeoutOfTheSessionWhichNoTokenOutlasts(int timeout, int lifetime) throws Exception {
+        Device laptop = new Device(shop).logIn();
+        laptop.post("/register", "");
+        REGISTERED.get().setMaxInactiveInterval(timeout);
+
+        JsonObject body = TestApplication.json(laptop.askForToken().body());
+
+        JsonObject claims = TestApplication.claims(body.string("token"));
+        assertThat(body.get("sessionTimeout")).isEqualTo(timeout == 0 ? null : JsonValue.of(timeout));
+        assertThat(claims.number("exp") - claims.number("iat")).isEqualTo(lifetime);
+    }
+
+    @Test
     void aRequestThatFailsStillEndsTheTokensOfItsEndedSession() throws Exception {
         Device laptop = new Device(shop).logIn();
         String token = laptop.token();
@@ -387,6 +463,7 @@ class LogoutsTest {
 
         assertThat(response.statusCode()).isEqualTo(200);
         assertThat(response.headers().firstValue("Set-Cookie")).isEmpty();
+        assertThat(response.body()).doesNotContain("sessionTimeout");
     }
 
     @Test

@@ -15,6 +15,8 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.spring.ThalwegAutoConfiguration;
+import jakarta.servlet.ServletContext;
+import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +37,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.mock.env.MockEnvironment;
+import org.springframework.mock.web.MockServletContext;
 
 class SetupTest {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
@@ -115,6 +118,32 @@ class SetupTest {
             assertThat(choice.apply(ServerSettings.of(ServerOptions.DEFAULT)).options().port()).isEqualTo(7070);
             assertThat(choice.isShared()).as(property).isFalse();
         }
+    }
+
+    @Test
+    void inAnotherServerTomcatsClassesDoNotShareThePort() {
+        ServletContext mock = new MockServletContext();
+        ServletContext other = (ServletContext) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {ServletContext.class}, (_, method, arguments) -> method.invoke(mock, arguments));
+        var war = runner.withInitializer(context -> context.setServletContext(other))
+                .withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true");
+        // Another program may have the default port.
+        war.withPropertyValues("thalweg.embedded.port=0")
+                .run(context -> assertThat(WebBeans.runsInTomcat(context.getSourceApplicationContext())).isFalse());
+        war.withPropertyValues("thalweg.embedded.shared-port=true")
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("needs Tomcat"));
+    }
+
+    @Test
+    void anEmptyValueCountsAsNotSet() {
+        String[] set = {"thalweg.tenant=a", "thalweg.embedded.in-memory=true"};
+        String[] empty = names("thalweg", ThalwegProperties.class).stream()
+                .filter(name -> !name.equals("thalweg.mcp.required-scopes")).map(name -> name + "=")
+                .toArray(String[]::new);
+        runner.withPropertyValues(set).run(expected -> runner.withPropertyValues(empty).withPropertyValues(set)
+                .withPropertyValues("thalweg.embedded.port=${NO_PORT:}")
+                .run(context -> assertThat(context.getBean(ThalwegProperties.class))
+                        .isEqualTo(expected.getBean(ThalwegProperties.class))));
     }
 
     @Test
