@@ -3,7 +3,6 @@ import * as bootstrap from "bootstrap";
 import "bootstrap/dist/css/bootstrap.css";
 import "./target/backend";
 import { withToken } from "./login";
-import { listen } from "./target/modal";
 
 const parameters = new URLSearchParams(location.search);
 const app = document.getElementById("app");
@@ -29,7 +28,8 @@ app.innerHTML = "<thalweg-status></thalweg-status>";
 if (parameters.get("dialog") === "native") {
     app.appendChild(Object.assign(document.createElement("button"), { textContent: "Change the offer" })).addEventListener("click", openNative);
 } else {
-    app.insertAdjacentHTML("beforeend", toggle("offer", "Change the offer") + modal("help", toggle("offer", "Return"))
+    app.insertAdjacentHTML("beforeend", toggle("offer", "Change the offer") + modal("help", `${toggle("offer", "Return")} <button type="button" data-bs-dismiss="modal">Close</button>`)
         + modal("offer", offer(`<button type="button" data-bs-dismiss="modal">Cancel</button> ${toggle("help", "Help")}`)));
-    listen(bootstrap, app.querySelector("#offer"), app.querySelector("form"));
+    const offerModal = app.querySelector("#offer");
+    offerModal.addEventListener("thalweg-saved", () => bootstrap.Modal.getInstance(offerModal).hide());
 }

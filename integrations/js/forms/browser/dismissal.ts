@@ -37,6 +37,14 @@ export function ruleOutDismissal(): void {
     dismissedAt = undefined;
 }
 
+/** Call it for an Escape that has had another effect. The dialogs of libraries ignore a prevented default. */
+export function keepDialogOpen(event: Event): void {
+    event.preventDefault();
+    if ((event.target as Element).closest(DIALOG)) {
+        event.stopPropagation();
+    }
+}
+
 export const isShown = (element: Element): boolean => element.getClientRects().length > 0;
 
 /** Whether the user has dismissed a dialog, and it is gone. */
@@ -47,6 +55,17 @@ export function isDismissed(dialog: Element): boolean {
     const awaitsBinding = (button: Element) => button.closest(DIALOG) && isShown(button) && !button.closest("[data-thalweg-live]");
     return dismissedAt !== undefined && dismissedAt === location.href && !isShown(dialog) && !isOnlyHidden
         && ![...document.querySelectorAll(`thalweg-document ${SAVE_BUTTON}`)].some(awaitsBinding);
+}
+
+/** Calls a listener when the user has dismissed Bootstrap's modal around an element, or the one that has taken its place. */
+export function onModalDismissal(element: Element, listener: () => void, until: AbortController): void {
+    const modal = element.closest(".modal");
+    let dismissed: string | undefined;
+    const on = (type: string, handle: () => void) => modal?.ownerDocument.addEventListener(`${type}.bs.modal`, handle, until);
+    on("hide", () => (dismissed = dismissedAt));
+    on("show", () => (dismissed = undefined));
+    // The page can still show another modal in its own listener.
+    on("hidden", () => setTimeout(() => dismissed && !isShown(modal!) && listener()));
 }
 
 /** Waits until a dialog has gone, and calls the listener if the user has dismissed it. No event tells of that. */

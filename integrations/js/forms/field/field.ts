@@ -4,6 +4,7 @@ import { sameJson } from "../../internal/json.js";
 import type { Kept } from "../../stores/kept.js";
 import { noteLook } from "../browser/attention.js";
 import { isBrowsing, isBrowsingTo } from "../browser/browsing.js";
+import { keepDialogOpen } from "../browser/dismissal.js";
 import { currentEvent, isUserEvent, Visit, type segmentsOf } from "../browser/focus.js";
 import { undoOf } from "../browser/guards.js";
 import { keepingSelection } from "../browser/selection.js";
@@ -308,9 +309,9 @@ export abstract class Field extends FieldBase {
             this.group?.noteEnter(this.question !== undefined);
             this.commit();
         } else if (key === "Escape" && !isComposing && !this.#visit?.expanded) {
-            if (this.group && this.question) {
-                // A dialog would close, and discard the other values, too.
-                event.preventDefault();
+            // The user does mean to close a dialog whose values merely wait for Save.
+            if (this.question ?? (this.typed && (!this.group || this.problem))) {
+                keepDialogOpen(event);
             }
             this.#escape(target as Element);
         }

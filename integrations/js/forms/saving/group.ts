@@ -8,7 +8,8 @@ import { afterPress } from "../../internal/press.js";
 import { INVALID_ROW } from "../../internal/rejections.js";
 import { SEND_FAILED } from "../../internal/sending.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
-import { ruleOutDismissal } from "../browser/dismissal.js";
+import { onModalDismissal, ruleOutDismissal } from "../browser/dismissal.js";
+import { INPUTS } from "../browser/inputs.js";
 import { Note, setAttribute, setEnabled } from "../browser/marks.js";
 import { fieldOf } from "../field/controls.js";
 import type { Field } from "../field/field.js";
@@ -22,7 +23,6 @@ import { isDraft } from "./unsaved.js";
 
 /** A Save button, or an element whose button is rendered later. */
 export const SAVE = "[data-thalweg-save]";
-const CONTROLS = "input, textarea, select";
 /* The service accepts most Saves sooner. */
 const WAITING_MILLIS = 1000;
 
@@ -95,6 +95,7 @@ export class Group {
             this.#closed.signal.addEventListener("abort", () => observer.disconnect());
             dialog.addEventListener("close", () => this.cancel(), this.#closed);
         }
+        onModalDismissal(element, () => this.cancel(), this.#closed);
         form.page.restoreGroupsSoon();
         // By then its controls are bound.
         setTimeout(() => this.#warnOfTexts());
@@ -153,7 +154,7 @@ export class Group {
 
     /* Returns the fields in the order of the page. Those of components are known only while they have a value. */
     #fields(): Field[] {
-        const controls = [...this.element.querySelectorAll(CONTROLS), ...this.element === this.form.root ? this.form.own("[form]") : []];
+        const controls = [...this.element.querySelectorAll(INPUTS), ...this.element === this.form.root ? this.form.own("[form]") : []];
         return [...new Set([...controls.flatMap((control) => fieldOf(control) ?? []).filter((field) => field.group === this),
             ...this.#typed()])];
     }

@@ -190,6 +190,41 @@ class DialogsIT extends ShopPages {
         awaitRow(page, id, "Valve|3.00|");
     }
 
+    @Test
+    void dismissingTheModalThatHasTakenItsPlaceDiscardsThem() {
+        Page page = pageWith("Bootstrap");
+        openDialog(page, "Pump");
+        change(page);
+        button(page, "Help").click();
+        assertThat(name(page)).isHidden();
+        assertThat(button(page, "Close")).isVisible();
+        awaitTransitions(page);
+        button(page, "Close").click();
+        awaitClosed(page);
+        awaitNothingUnsaved(page);
+        saveOnlyThePrice(page);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"native", "MUI", "Bootstrap"})
+    void anEscapeThatDropsARejectedValueLeavesTheDialogOpen(String kind) {
+        Page page = pageWith(kind);
+        openDialog(page, "Pump");
+        type(name(page), "Valve");
+        // The column cannot hold this number.
+        price(page).fill("7".repeat(40));
+        button(page, "Save").click();
+        assertThat(price(page)).hasAttribute("aria-invalid", "true");
+
+        price(page).press("Escape");
+
+        assertThat(price(page)).hasValue("");
+        awaitTransitions(page);
+        assertThat(name(page)).hasValue("Valve");
+        button(page, "Save").click();
+        awaitRow(page, id, "Valve|null|");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"native", "MUI", "Bootstrap"})
     void aDismissalLosesNoSaveThatWasPressed(String kind) {

@@ -1,0 +1,2 @@
+/** Selects the controls into which a user can enter a value. */
+export const INPUTS = "input, textarea, select";
