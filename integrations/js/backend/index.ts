@@ -1,10 +1,11 @@
 // Connects pages to the routes of their backend, such as those of the Spring Boot starter.
 
-import { setMultiTenant } from "../internal/hooks.js";
 import { noteGivenLanguage } from "../internal/language.js";
 import type { LinkedRequest } from "../internal/scopes.js";
 import { giveBackend, JSON_HEADERS } from "../internal/starter.js";
+import { setMultiTenant } from "../internal/tenants.js";
 import type { TokenProvider } from "../thalweg.js";
+import { noteSessionTimeout, pauses } from "./attendance.js";
 
 export interface BackendRequestOptions {
     /**
@@ -83,6 +84,10 @@ class BackendError extends Error {
  * A response of 401 or a redirect to the login counts as the status 401. Open documents then close with it, and their stores keep
  * the edits. While the backend is unreachable, they keep trying. A resource server's 403 with `insufficient_scope` counts as a refusal;
  * for another origin, expose the header `WWW-Authenticate`.
+ *
+ * If the backend names the timeout of its session, a page that nobody has used for that long sends it no more requests. These fail with a
+ * retryable error whose `key` is `reasonPaused`. The window gets the event `thalweg-pause` at the first of them, and `thalweg-resume` at
+ * the next use. A page with `<meta name="thalweg-session" content="keep-alive">` in its head never pauses.
  *
  * @param base the URL below which the backend has the routes `service` and `token`; absolute outside of browsers
  * @throws an error with `status` and `retryable`; the status is 401 if the user has to log in first
@@ -194,12 +199,14 @@ function route(base: string, name: string): string {
 
 async function get(url: string, options: BackendRequestOptions, timeout: number, early: Early): Promise<Body> {
     const send = options.fetch ?? fetch;
+    const backend = new URL(".", url).href;
+    if (pauses(backend)) throw new BackendError("the page has paused until its next use", 0, true, undefined, "reasonPaused");
     let response: Response;
     let text: string;
     try {
         const signal = AbortSignal.timeout(timeout);
         const ready = options.fetch ? undefined : await preloaded(url, signal) ?? await preloaded(early.url, signal);
-        if (ready && early.fits(ready)) return ready;
+        if (ready && early.fits(ready)) return noted(backend, ready);
         response = await send(url, {
             headers: { ...JSON_HEADERS },
             redirect: "manual",
@@ -216,7 +223,7 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
     if (status === 401 || response.type === "opaqueredirect" || (status >= 300 && status < 400)) {
         throw new BackendError("the user is not logged in", 401, false);
     }
-    const body = object(text);
+    const body = noted(backend, object(text));
     if (response.ok && /^\s*</.test(text)) {
         // Single-page applications serve their page for all unknown paths. It may also be a notice of maintenance, which ends.
         throw new BackendError(`${url} responded with HTML instead of JSON: check that it reaches the backend's thalweg.path`, 0, true);
@@ -232,6 +239,12 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
     const key = body?.key ?? (message.startsWith("This record ") ? (message.endsWith(" deleted") ? "linkRecordMissing" : "linkUnreadable")
         : message === "Your organization is suspended" ? "reasonSuspended" : undefined);
     throw new BackendError(message, status, !refused, body?.userId, key);
+}
+
+/* A token without a timeout is of a login that needs no session. Other responses need not name it. */
+function noted<T extends Body | undefined>(backend: string, body: T): T {
+    if (body?.token ?? body?.sessionTimeout) noteSessionTimeout(backend, body?.sessionTimeout);
+    return body;
 }
 
 /** Returns the successful response that a link of the page has requested. A browser gives it to one request without options. */

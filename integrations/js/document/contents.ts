@@ -1,6 +1,7 @@
 // Requests the contents of a document beside its token, which saves a round trip: PageContents.java and BrowserHttp.java.
 
 import { isOfPage, JSON_HEADERS, send, starterPath } from "../internal/starter.js";
+import { isUnattended } from "../internal/unattended.js";
 
 /* Later, the client asks the service itself. It assumes that what it has loaded is recent. */
 const USABLE_MILLIS = 10_000;
@@ -28,7 +29,7 @@ function readerOf(token: string): string {
 export function preloadContents(name: string, tenant: string | undefined, granted: Promise<{ readonly token: string }>): void {
     const backend = starterPath();
     // A page of another origin could not read the header of the response.
-    if (!isOfPage(backend)) {
+    if (!isOfPage(backend) || isUnattended()) {
         return;
     }
     const signal = AbortSignal.timeout(USABLE_MILLIS);

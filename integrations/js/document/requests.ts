@@ -3,6 +3,7 @@
 import { backendOptions, backendTokens, type BackendOptions } from "../backend/index.js";
 import { scopesAfter, type LinkedRequest } from "../internal/scopes.js";
 import { givenBackend, JSON_HEADERS, send, starterPath } from "../internal/starter.js";
+import { isUnattended } from "../internal/unattended.js";
 import type { Declared, Description } from "./description.js";
 import type { Client } from "./modules.js";
 
@@ -95,7 +96,9 @@ export async function request(name: string, tenant: string | undefined, language
         backendTokens(backend, given).fetchToken({ tenantId: tenant ?? "", documentId: name, refresh: false, linked } as LinkedRequest);
     const token = tokenFor("own");
     const options = backendOptions(backend, { tenant, ...given });
-    const linked = importSchema && !fetch ? imported(url, importSchema) : fetched(`${url}&format=json`);
+    const askForLink = () => (importSchema && !fetch ? imported(url, importSchema) : fetched(`${url}&format=json`));
+    // A paused page gets no token, and must not send any request.
+    const linked = isUnattended() ? () => askForLink()() : askForLink();
     options.catch(() => {});
     // The token's refusal is the one that explains most.
     const granted = { token: await token.catch((error: object) => Promise.reject(Object.assign(error, { options }))), options: await options };

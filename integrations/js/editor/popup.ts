@@ -4,7 +4,7 @@ import type { Editor } from "@tiptap/core";
 import { button, h, icon, isComposing, setAttributes, setText, showBelow } from "../elements/dom.js";
 import type { EditorMessages } from "../elements/messages/editor.js";
 import type { Messages } from "../elements/messages/index.js";
-import { randomId } from "../internal/hash.js";
+import { elementId } from "../internal/hash.js";
 import { followTarget, selected } from "./target.js";
 import { labelOf, type Action, type Menu, type Question } from "./kinds.js";
 
@@ -123,7 +123,7 @@ export class Popup {
     /* It may be inside a form of the page. So it is no form, and its input has neither a name nor constraints. */
     ask(question: Question, opener: HTMLElement, texts: Texts): void {
         const { editor } = this;
-        const error = h("div", "error", { role: "alert", id: `thalweg-${randomId()}` });
+        const error = h("div", "error", { role: "alert", id: elementId() });
         const input = h("input", "input", { "type": "text", "autocomplete": "off", "aria-describedby": error.id,
             ...(question.isAddress && { inputmode: "url", autocapitalize: "none", spellcheck: "false", dir: "ltr" }) });
         const leave = () => (this.close(), editor.view.focus());

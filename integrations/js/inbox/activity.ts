@@ -1,5 +1,6 @@
 // Whether a user is at the page. Requests for an absent one would keep their session alive.
 
+import { isUnattended, RESUME } from "../internal/unattended.js";
 import type { Unsubscribe } from "../stores/store.js";
 
 const IDLE_MILLIS = 5 * 60_000;
@@ -8,7 +9,7 @@ const USES = ["keydown", "pointerdown", "pointermove", "wheel"];
 /* Loading a page is a use, but adding an element to it is none. */
 let used = Date.now();
 
-export const isPresent = (): boolean => !document.hidden && Date.now() - used < IDLE_MILLIS;
+export const isPresent = (): boolean => !document.hidden && Date.now() - used < IDLE_MILLIS && !isUnattended();
 
 /** @param returned called when the page becomes visible, or is used again after a pause */
 export function watchActivity(returned: () => void): Unsubscribe {
@@ -25,5 +26,7 @@ export function watchActivity(returned: () => void): Unsubscribe {
         }
     };
     [...USES, "visibilitychange"].forEach((type) => document.addEventListener(type, use, { capture: true, passive: true, signal: end.signal }));
+    // The use that ends a pause comes next.
+    addEventListener(RESUME, () => (seen = 0), end);
     return () => end.abort();
 }

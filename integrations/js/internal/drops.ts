@@ -1,5 +1,7 @@
 // A drop deletes the present selection, but inserts the text that this had when the drag began. Others can edit it meanwhile.
 
+import { listen } from "./listen.js";
+
 /* A page gets no `dragend` if an edit has replaced the dragged element. */
 const ENDS = ["dragend", "dragstart", "drop", "pointerdown"];
 
@@ -12,13 +14,11 @@ const ENDS = ["dragend", "dragstart", "drop", "pointerdown"];
 export function guardDrop(start: Event, selected: () => string, exempt: EventTarget | undefined): () => void {
     const page = (start.target as Node).ownerDocument!;
     const dragged = selected();
-    const stop = () => ENDS.forEach((type) => page.removeEventListener(type, end, true));
-    function end(event: Event): void {
+    const stop = listen(page, ENDS, (event) => {
         stop();
         if (event.type === "drop" && !(exempt && event.composedPath().includes(exempt)) && selected() !== dragged) {
             event.preventDefault();
         }
-    }
-    ENDS.forEach((type) => page.addEventListener(type, end, true));
+    }, true);
     return stop;
 }

@@ -16,3 +16,6 @@ export function hash(text: string): string {
 export function randomId(): string {
     return Array.from(crypto.getRandomValues(new Uint8Array(6)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
+
+/** Returns an id for an element of the page. */
+export const elementId = (): string => `thalweg-${randomId()}`;

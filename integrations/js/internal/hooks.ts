@@ -222,10 +222,5 @@ export const setTextClass = (type: { readonly prototype: object }): void => void
 
 // The page.
 
-/** Whether the user of this page can switch between tenants. */
-export const isMultiTenant = (): boolean => Symbol.for("thalweg.multiTenant") in globalThis;
-
-export const setMultiTenant = (): void => void Reflect.set(globalThis, Symbol.for("thalweg.multiTenant"), true);
-
 /** Gives `ThalwegClient.inMemory()` its service: JsInMemory. */
 export const setInMemoryService = (module: { readonly startService: unknown }): void => void Reflect.set(globalThis, Symbol.for("thalweg.inMemory"), module);

@@ -1,5 +1,7 @@
 // Shows the names of other users on top of a form. In its flow, they would move the controls at which the user is pointing.
 
+import { all } from "../stores/store.js";
+import { listen } from "./listen.js";
 import { addStyle } from "./styles.js";
 
 const OVERLAY = "data-thalweg-overlay";
@@ -43,11 +45,7 @@ export function overlay(note: HTMLElement, control: Element): (() => void) | und
     };
     const observer = new view.ResizeObserver(place);
     [note, control, note.parentElement!].forEach((each) => observer.observe(each));
-    // It does not scroll with an ancestor that is not positioned.
-    root.addEventListener("scroll", place, true);
     place();
-    return () => {
-        observer.disconnect();
-        root.removeEventListener("scroll", place, true);
-    };
+    // It does not scroll with an ancestor that is not positioned.
+    return all(listen(root, ["scroll"], place, true), () => observer.disconnect());
 }

@@ -1,8 +1,9 @@
 // Tells the user that a request would overtake their edits, and lets them send it anyway.
 
 import type { Problem } from "../forms/options.js";
+import { create } from "./create.js";
 import { button, createDialog } from "./dialogs.js";
-import { randomId } from "./hash.js";
+import { elementId } from "./hash.js";
 import { formProblem, wording } from "./wording.js";
 
 const SEND_WAITING = formProblem("send-waiting", "formSendWaiting");
@@ -29,7 +30,7 @@ export interface SendingQuestion {
  */
 export function askToSend(describe: (problem: Problem) => string | undefined, answer: (send: boolean) => void): SendingQuestion {
     const textOf = (problem: Problem) => describe(problem) || wording.translate?.(problem, undefined) || problem.reason;
-    const message = Object.assign(document.createElement("p"), { id: `thalweg-${randomId()}` });
+    const message = create("p", { id: elementId() });
     const dialog = createDialog("thalweg-unsaved", message);
     message.setAttribute("aria-live", "polite");
     const anyway = button("", () => answer(true));

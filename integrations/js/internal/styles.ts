@@ -1,3 +1,5 @@
+import { getOrAdd } from "./maps.js";
+
 export interface Editor {
     readonly dom: Element;
     /** The page or shadow tree that contains it. */
@@ -10,7 +12,7 @@ const styled = new WeakMap<object, Set<string>>();
 export function addStyle({ dom, root }: Editor, rule: string): void {
     const view = dom.ownerDocument?.defaultView;
     if (view && !styled.get(root)?.has(rule) && Array.isArray(root.adoptedStyleSheets)) {
-        styled.set(root, (styled.get(root) ?? new Set<string>()).add(rule));
+        getOrAdd(styled, root, () => new Set()).add(rule);
         const sheet = new view.CSSStyleSheet();
         sheet.replaceSync(rule);
         root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];

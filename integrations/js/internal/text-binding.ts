@@ -7,6 +7,7 @@ import type { TextSelection } from "./cursors.js";
 import { guardDrop } from "./drops.js";
 import { transformEdits, transformPosition } from "./edits.js";
 import { invalidArgument } from "./errors.js";
+import { listen } from "./listen.js";
 import { soon } from "./soon.js";
 import { UNDO_REFUSED, type UndoSteps } from "./undo.js";
 
@@ -172,8 +173,7 @@ export class TextBinding<Steps extends UndoSteps = UndoSteps> {
     }
 
     protected listen(event: string, listener: (event: Event) => void, target = this.editor.dom): void {
-        target.addEventListener(event, listener, true);
-        this.ends.push(() => target.removeEventListener(event, listener, true));
+        this.ends.push(listen(target, [event], listener, true));
     }
 
     /** Whether an input method is composing text. */

@@ -3,6 +3,7 @@
 import type { EditedContainer } from "./binding.js";
 import { setUsers } from "./colors.js";
 import { isObject } from "./json.js";
+import { getOrAdd } from "./maps.js";
 
 /** The workspace and the name of the presence value in which editors send their cursors. */
 export const NAMESPACE = "thalweg";
@@ -56,4 +57,4 @@ class ConnectedUsers {
 
 const users = new WeakMap<object, ConnectedUsers>();
 
-export const usersOf = (document: EditedContainer): ConnectedUsers => users.get(document) ?? users.set(document, new ConnectedUsers(document)).get(document)!;
+export const usersOf = (document: EditedContainer): ConnectedUsers => getOrAdd(users, document, () => new ConnectedUsers(document));

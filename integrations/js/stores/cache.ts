@@ -1,6 +1,8 @@
+import { listen } from "../internal/listen.js";
+import { RESUME } from "../internal/unattended.js";
 import { isOfOtherUser } from "./authors.js";
 import { canCheckAuthor, checkLeftWork } from "./logins.js";
-import type { Unsubscribe } from "./store.js";
+import { all, type Unsubscribe } from "./store.js";
 import { CLEARED, closingOf, page, pageChanged, type DocumentWork } from "./work.js";
 
 /** How long a document stays open without components, so that the next page of an application can take it over. */
@@ -161,12 +163,16 @@ class Entry<T> implements Wanted {
         }
         // After an outage, the pages of all users would otherwise return at the same moment.
         const delay = Math.min(MAX_RETRY_MILLIS, RETRY_MILLIS * 2 ** (this.#failures - 1)) * (0.5 + Math.random() / 2);
-        const timer = setTimeout(this.retry, Math.max(delay, (error as { retryAfterMillis?: number }).retryAfterMillis || 0));
-        globalThis.addEventListener?.("online", this.retry);
-        return () => {
-            clearTimeout(timer);
-            globalThis.removeEventListener?.("online", this.retry);
+        const asked = (error as { retryAfterMillis?: number }).retryAfterMillis || 0;
+        const earliest = performance.now() + asked;
+        let timer = setTimeout(this.retry, Math.max(delay, asked));
+        const wakeUp = ({ type }: Event) => {
+            if (type !== "visibilitychange" || !document.hidden) {
+                clearTimeout(timer);
+                timer = setTimeout(this.retry, Math.max(0, earliest - performance.now()));
+            }
         };
+        return all(listen(globalThis, ["online", "visibilitychange", RESUME], wakeUp, true), () => clearTimeout(timer));
     }
 
     /** Opens the document again if that has failed, or if an error has closed it. A failure stays until there is a result. */

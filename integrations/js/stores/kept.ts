@@ -2,8 +2,9 @@
 // immediately. The storage of a tab, and a store on an insecure origin, get them when the page is hidden or ends.
 
 import { randomId } from "../internal/hash.js";
-import { isMultiTenant, storagePrefixOf, tenantOf, workHooksOf } from "../internal/hooks.js";
+import { storagePrefixOf, tenantOf, workHooksOf } from "../internal/hooks.js";
 import { isObject } from "../internal/json.js";
+import { isMultiTenant } from "../internal/tenants.js";
 import type { Attributes } from "../thalweg-local.js";
 import type { Container } from "../thalweg.js";
 import type { Cause } from "./typed.js";

@@ -1,6 +1,8 @@
 // Recognizes refusals for a tenant's quota.
 
 import { discardUploads, uploadRefusalsOf } from "../internal/hooks.js";
+import { getOrAdd } from "../internal/maps.js";
+import { addListener } from "./store.js";
 
 /** The quota `tenant-bytes` or `tenant-documents`, or a limit of sockets. */
 export type QuotaName = "storage" | "documents" | "connections";
@@ -26,15 +28,14 @@ class WaitingUploads {
     };
 
     subscribe(listener: () => void): () => void {
-        this.#listeners.add(listener);
-        return () => void this.#listeners.delete(listener);
+        return addListener(this.#listeners, listener);
     }
 }
 
 const waitingUploads = new WeakMap<object, WaitingUploads>();
 
 export function waitingUploadsOf(document: object): WaitingUploads {
-    return waitingUploads.get(document) ?? waitingUploads.set(document, new WaitingUploads(document)).get(document)!;
+    return getOrAdd(waitingUploads, document, () => new WaitingUploads(document));
 }
 
 const QUOTAS = new Map<unknown, QuotaName>([["reasonStorageFull", "storage"], ["reasonDocumentsFull", "documents"], ["reasonConnectionsFull", "connections"]]);

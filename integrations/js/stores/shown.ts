@@ -4,6 +4,7 @@ import type { Field } from "../forms/field/field.js";
 import type { Format, Problem } from "../forms/options.js";
 import type { Pending } from "../forms/saving/pending.js";
 import { settleEdits } from "../internal/hooks.js";
+import { getOrAdd } from "../internal/maps.js";
 import type { RejectedEdit, ReturnedWork, UnsentEdit } from "../thalweg.js";
 import type { Kept } from "./kept.js";
 import type { Unsubscribe } from "./store.js";
@@ -103,9 +104,7 @@ class Displays {
 const displays = new WeakMap<object, Displays>();
 
 export function displaysOf(document: object): Displays {
-    const found = displays.get(document) ?? new Displays();
-    displays.set(document, found);
-    return found;
+    return getOrAdd(displays, document, () => new Displays());
 }
 
 /** Keeps `thalweg-status` from repeating a rejection. Call it in a listener of `onRejectedEdit`. */

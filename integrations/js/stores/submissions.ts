@@ -1,5 +1,7 @@
 // Delays the submissions and the clicks on links that leave the page, and then repeats them as they were.
 
+import { create } from "../internal/create.js";
+import { listen } from "../internal/listen.js";
 import type { Unsubscribe } from "./store.js";
 
 const OWN_TARGETS = ["", "_self", "_parent", "_top"];
@@ -26,7 +28,7 @@ function copyOf(form: HTMLFormElement, submitter: HTMLElement | null): HTMLFormE
 
 function submit(copy: HTMLFormElement, entries: FormData): void {
     // In a shadow tree, the page's listeners get no second `formdata` event.
-    const host = Object.assign(document.createElement("div"), { hidden: true });
+    const host = create("div", { hidden: true });
     host.attachShadow({ mode: "closed" }).append(copy);
     copy.addEventListener("formdata", ({ formData }) => entries.forEach((value, name) => formData.append(name, value)));
     // It stays, because browsers drop the submission of a form that is removed before they have begun to navigate.
@@ -43,6 +45,10 @@ function afterListeners(event: Event, listener: () => void): void {
     }
     setTimeout(() => ended.abort());
 }
+
+/* An event that a script has created is left alone. */
+const afterUserEvents = <Type extends Event>(target: EventTarget, type: string, listener: (event: Type) => void): Unsubscribe =>
+    listen(target, [type], (event: Type) => event.isTrusted && afterListeners(event, () => listener(event)), true);
 
 /**
  * Holds the submissions of a page until the returned function is called.
@@ -62,10 +68,7 @@ export function holdSubmissions(view: Window & typeof globalThis, wait: (form: H
             void answer.then((send) => send && (sending(), submit(copy, entries)));
         }
     };
-    // An event that a script has created submits nothing.
-    const capture = (event: SubmitEvent) => event.isTrusted && afterListeners(event, () => hold(event));
-    view.addEventListener("submit", capture, true);
-    return () => view.removeEventListener("submit", capture, true);
+    return afterUserEvents(view, "submit", hold);
 }
 
 /** Returns a link that does what a click is about to do, or undefined if that would not load a new page here. */
@@ -78,7 +81,7 @@ function copyOfLink(event: MouseEvent): HTMLAnchorElement | undefined {
         || !/^https?:/.test(link.href) || link.href.startsWith(`${document.URL.split("#")[0]}#`)) {
         return undefined;
     }
-    const copy = Object.assign(document.createElement("a"), { href: link.href });
+    const copy = create("a", { href: link.href });
     for (const name of ["target", "rel", "referrerpolicy", "ping"].filter((each) => link.hasAttribute(each))) {
         copy.setAttribute(name, link.getAttribute(name)!);
     }
@@ -96,8 +99,6 @@ export function holdLinks({ document: page }: Window, wait: () => Promise<boolea
             void answer.then((leave) => leave && (leaving(), copy.click()));
         }
     };
-    const capture = (event: MouseEvent) => event.isTrusted && afterListeners(event, () => hold(event));
     // Turbo adds its listener while the window captures the click, and that must come first.
-    page.addEventListener("click", capture, true);
-    return () => page.removeEventListener("click", capture, true);
+    return afterUserEvents(page, "click", hold);
 }

@@ -1,5 +1,6 @@
 // What forms tell the status of a document. It is apart from them, so that a status needs no code of forms.
 
+import { getOrAdd } from "../internal/maps.js";
 import { addListener, type Unsubscribe } from "./store.js";
 
 /** Names the text that explains a returned value. Without one, its field was changed or removed. */
@@ -45,7 +46,5 @@ export class TypedValues {
 const values = new WeakMap<object, TypedValues>();
 
 export function typedValuesOf(document: object): TypedValues {
-    const found = values.get(document) ?? new TypedValues();
-    values.set(document, found);
-    return found;
+    return getOrAdd(values, document, () => new TypedValues());
 }

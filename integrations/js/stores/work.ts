@@ -2,6 +2,8 @@
 // question before leaving all ask here.
 
 import { setTracked, storagePrefixOf, storeHealthOf, storesOf, workHooksOf } from "../internal/hooks.js";
+import { listen } from "../internal/listen.js";
+import { getOrAdd } from "../internal/maps.js";
 import { soon } from "../internal/soon.js";
 import type { Session } from "../thalweg-local.js";
 import type { Container, ReturnedWork } from "../thalweg.js";
@@ -273,7 +275,7 @@ export class DocumentWork implements Author {
 
 export function workOf(document: Container | LocalFirst): DocumentWork {
     const link = "session" in document ? document.session : document;
-    return works.get(link) ?? works.set(link, new DocumentWork(document)).get(link)!;
+    return getOrAdd(works, link, () => new DocumentWork(document));
 }
 
 /** Returns the documents that are shown, that have unsaved work, or whose edits can still be returned, of all users. */
@@ -372,12 +374,7 @@ function warnBeforeLeaving(): Unsubscribe {
         }
         agreed = false;
     };
-    view?.addEventListener("beforeunload", warn);
-    view?.addEventListener("pagehide", announceEnd);
     const leaving = () => (agreed = isSentAnyway());
     const holds = view ? [holdSubmissions(view, (form) => awaitEdits(view, form), leaving), holdLinks(view, () => awaitEditsForLink(view), leaving)] : [];
-    return all(...holds, () => {
-        view?.removeEventListener("beforeunload", warn);
-        view?.removeEventListener("pagehide", announceEnd);
-    });
+    return all(...holds, listen(view, ["beforeunload"], warn), listen(view, ["pagehide"], announceEnd));
 }

@@ -2,7 +2,7 @@
 
 import type { Editor } from "@tiptap/core";
 import type { Command } from "prosemirror-state";
-import { randomId } from "../internal/hash.js";
+import { elementId } from "../internal/hash.js";
 import { addStyle } from "../internal/styles.js";
 import { changeLevel, goToTarget, insertNote, insertReference, toggleClause } from "./commands.js";
 import { clauseOf, ID, noteOf, string } from "./format.js";
@@ -64,7 +64,7 @@ function element<Name extends keyof HTMLElementTagNameMap>(name: Name, attribute
 
 /* Opens a list of the clauses after a button. It closes when it loses the focus. */
 function openPicker(editor: Editor, button: HTMLElement, texts: typeof TEXTS): void {
-    const id = `thalweg-${randomId()}`;
+    const id = elementId();
     const input = element("input", { "role": "combobox", "aria-expanded": "true", "aria-controls": id, "aria-label": texts.search, "placeholder": texts.search, "form": "" });
     const list = element("div", { "id": id, "role": "listbox", "aria-label": texts.reference, "tabindex": "-1" });
     const status = element("div", { role: "status" });

@@ -1,5 +1,6 @@
 // Adds up stored changes to what differs between two versions.
 
+import { getOrAdd } from "../../internal/maps.js";
 import { same } from "../../stores/store.js";
 import type { StoredChange, StoredEdit } from "../../thalweg.js";
 import { bodyOf, isResolution, memberOf, titleOf } from "../values.js";
@@ -49,7 +50,7 @@ class Place {
 
     at(key: string): Place {
         if (!isIndex(key) || key.length > MAX_INDEX_DIGITS) {
-            return this.fields.get(key) ?? this.fields.set(key, new Place(this)).get(key)!;
+            return getOrAdd(this.fields, key, () => new Place(this));
         }
         this.fill(Number(key) + 1);
         return this.elements[Number(key)]!;
@@ -174,7 +175,7 @@ export class Differences {
         const index = Number(path.at(-1));
         const id = identifierOf(after ?? before, change);
         const [all, key] = id === undefined ? [list.removed, JSON.stringify(after ?? before)] : [this.#removed, JSON.stringify([part, id])];
-        const removed = all.get(key) ?? all.set(key, []).get(key)!;
+        const removed = getOrAdd(all, key, () => []);
         list.fill(after === undefined ? index + 1 : index);
         const element = after === undefined ? list.elements.splice(index, 1)[0]! : removed.shift() ?? new Place(undefined);
         if (after === undefined) {

@@ -1,5 +1,5 @@
 import { adapterListeners } from "../../internal/adapters.js";
-import { all, type Unsubscribe } from "../../stores/store.js";
+import { addListener, all, type Unsubscribe } from "../../stores/store.js";
 import type { Container, ThalwegError } from "../../thalweg.js";
 import { BaseElement } from "../base.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
@@ -120,7 +120,6 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             { rootMargin: APPROACH_MARGIN });
         const listening = new AbortController();
         this.#visible = false;
-        adapterListeners.add(bound);
         observer.observe(this);
         approach.observe(this);
         this.addEventListener("focusin", () => this.#approach(), { signal: listening.signal });
@@ -133,8 +132,8 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             container.on("attached", () => this.#start()),
             container.on("connectionStateChanged", this.update),
             container.onReadOnlyChanged(this.update),
+            addListener(adapterListeners, bound),
             () => {
-                adapterListeners.delete(bound);
                 observer.disconnect();
                 approach.disconnect();
                 listening.abort();

@@ -1,5 +1,6 @@
 // Finds the controls that a page has for a field, a list or a text.
 
+import { getOrAdd } from "../../internal/maps.js";
 import { labelOf, originOf } from "../../internal/origin.js";
 import type { Container } from "../../thalweg.js";
 import { controlsOf } from "../fields.js";
@@ -31,7 +32,7 @@ export function labelled(container: Container, part: string, name: string, page:
         ? [...page.querySelectorAll("[data-rows]")].filter((list) => `.${name}`.endsWith(`.${list.getAttribute("data-rows")}`)).map(listLabel)
         : [...page.querySelectorAll("thalweg-editor")].filter((editor) => memberOf(editor, "container") === container && memberOf(editor, "text") === part).map(labelOf));
     const label = originOf(fields.find((controls) => originOf(controls).label) ?? []).label ?? others().find(Boolean);
-    const known = remembered.get(container) ?? remembered.set(container, new Map()).get(container)!;
+    const known = getOrAdd(remembered, container, () => new Map());
     const key = `${part}/${name}`;
     if (label || !known.get(key)?.label && fields.length > 0) {
         known.set(key, { label: label?.replace(/[\s:*]+$/, ""), controls: fields.flat() });

@@ -1,5 +1,6 @@
 // Names the fields and values of changes as the user knows them from the page.
 
+import { getOrAdd } from "../../internal/maps.js";
 import { labelOf, originOf } from "../../internal/origin.js";
 import type { Container, StoredChange } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
@@ -39,7 +40,7 @@ export class Names {
      */
     constructor(private readonly container: Container, readonly texts: Messages, private readonly language: string, private readonly page: ParentNode,
         readonly version: number) {
-        this.#removed = removedRows.get(container) ?? removedRows.set(container, new Map()).get(container)!;
+        this.#removed = getOrAdd(removedRows, container, () => new Map());
     }
 
     /** Returns some words in quotation marks, or the empty string if there are none. */
@@ -161,7 +162,7 @@ export class Names {
     #find(part: string, path: readonly string[]): Labelled {
         const name = path.filter((each) => !isIndex(each)).join(".");
         const key = `${part}/${name}`;
-        return this.#labelled.get(key) ?? this.#labelled.set(key, labelled(this.container, part, name, this.page)).get(key)!;
+        return getOrAdd(this.#labelled, key, () => labelled(this.container, part, name, this.page));
     }
 
     /* Returns the objects that the arrays of a tree have now, by each string that may be their identifier. */

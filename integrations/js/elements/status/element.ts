@@ -2,6 +2,7 @@ import { INTERNAL } from "../../comments/shared.js";
 import { isTabFull } from "../../internal/hooks.js";
 import { isOversized } from "../../internal/oversized.js";
 import { afterPress, isPressed, watchPresses } from "../../internal/press.js";
+import { isUnattended } from "../../internal/unattended.js";
 import { isTemporary } from "../../stores/cache.js";
 import { outdatedForms } from "../../stores/outdated.js";
 import { displaysOf } from "../../stores/shown.js";
@@ -196,7 +197,8 @@ export class StatusElement extends BaseElement implements StatusProperties {
         }
         if (offline) {
             // A store needs a moment for each edit.
-            return ["offline", unstored ? texts.statusOfflineUnsaved : unsaved && kept ? texts.statusOfflineStored : texts.statusOffline];
+            return ["offline", isUnattended() ? texts.statusPaused
+                : unstored ? texts.statusOfflineUnsaved : unsaved && kept ? texts.statusOfflineStored : texts.statusOffline];
         }
         if (readOnly) {
             return locked ? ["locked", texts.statusLocked] : ["read-only", texts.statusReadOnly];

@@ -1,6 +1,7 @@
 // The notices for the items of returned work.
 
 import type { Problem } from "../../forms/options.js";
+import { getOrAdd } from "../../internal/maps.js";
 import { markOf } from "../../stores/shown.js";
 import type { Container, ReturnedItem, ReturnedWork } from "../../thalweg.js";
 import { isDatabase } from "../authors.js";
@@ -30,9 +31,9 @@ function whoHas({ users }: ReturnedItem, texts: Messages): string {
 
 function wordsIn(container: Container, work: ReturnedWork, items: readonly ReturnedItem[], texts: Messages) {
     const edits = items.flatMap((item) => unshownIn(container, item));
-    const known = rests.get(work) ?? rests.set(work, new Map()).get(work)!;
+    const known = getOrAdd(rests, work, () => new Map());
     const key = edits.map(({ id }) => id).join();
-    return splitFields(container, known.get(key) ?? known.set(key, { document: work.document, edits }).get(key)!, texts);
+    return splitFields(container, getOrAdd(known, key, () => ({ document: work.document, edits })), texts);
 }
 
 function question(container: Container, work: ReturnedWork, item: ReturnedItem, texts: Messages, explain: Explain): Notice {
@@ -67,8 +68,8 @@ export function itemNotices(container: Container, all: readonly ReturnedWork[], 
             const worded = item.key === "reasonPlaceDeleted" ? texts.noticeDeleted : item.key === "reasonLateWrite" ? texts.noticeOverwritten : undefined;
             // A control can show the reason without the work.
             const text = item.edits.every((edit) => markOf(container, edit)) ? "" : explain(item, worded?.(whoHas(item, texts)));
-            const group = groups.get(text) ?? groups.set(text, new Map()).get(text)!;
-            (group.get(work) ?? group.set(work, []).get(work)!).push(item);
+            const group = getOrAdd(groups, text, () => new Map());
+            getOrAdd(group, work, () => []).push(item);
         }
     }
     return [...questions, ...[...groups].map(([text, group]): Notice => {

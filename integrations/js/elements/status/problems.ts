@@ -1,6 +1,7 @@
 // Decides which notices a user gets about a document.
 
 import type { Problem } from "../../forms/options.js";
+import { getOrAdd } from "../../internal/maps.js";
 import { originOf } from "../../internal/origin.js";
 import { INVALID_ROW, LATE_WRITE, violationsOf } from "../../internal/rejections.js";
 import { hasStore } from "../../stores/kept.js";
@@ -32,7 +33,7 @@ const LISTING_MILLIS = 1_500;
 const problems = new WeakMap<Container, Problems>();
 
 export function problemsOf(container: Container): Problems {
-    return problems.get(container) ?? problems.set(container, new Problems(container)).get(container)!;
+    return getOrAdd(problems, container, () => new Problems(container));
 }
 
 /** Returns why a document was closed or cannot be opened, if the user's login or access is the cause. */

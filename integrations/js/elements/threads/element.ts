@@ -4,8 +4,9 @@ import type { Comments } from "../../comments/index.js";
 import { INTERNAL_NOT_PRINTED, internalsOf } from "../../comments/shared.js";
 import { activeElement, refocus } from "../../internal/focus.js";
 import { labelListeners } from "../../internal/labels.js";
+import { listen } from "../../internal/listen.js";
 import { addStyle } from "../../internal/styles.js";
-import { all, type Unsubscribe } from "../../stores/store.js";
+import { addListener, all, type Unsubscribe } from "../../stores/store.js";
 import type { Suggestions } from "../../suggestions/index.js";
 import { BaseElement } from "../base.js";
 import { h, icon, setAttributes, setChildren } from "../dom.js";
@@ -123,16 +124,13 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             return undefined;
         }
         const unfold = () => this.#act(() => this.#cards.forEach((card) => card.unfold()));
-        addEventListener("beforeprint", unfold);
         addStyle({ dom: this, root: this.getRootNode() as Document }, INTERNAL_NOT_PRINTED);
         const follow = (id: string | undefined) => (this.#selection.expect(id), update());
-        labelListeners.add(update);
-        linkListeners.add(follow);
         this.addEventListener("input", this.#drafts.report);
         this.addEventListener("keydown", this.#pressed);
         return all(...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))), ...places.suggestions.map((each) => this.#watchSuggestions(each)),
-            this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), () => removeEventListener("beforeprint", unfold),
-            () => labelListeners.delete(update), () => linkListeners.delete(follow),
+            this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), listen(globalThis, ["beforeprint"], unfold),
+            addListener(labelListeners, update), addListener(linkListeners, follow),
             ...places.sources.map(containerOf).flatMap((each) => (each.disposed ? [] : [each.on("closed", update), each.on("connected", update)])));
     }
 

@@ -5,6 +5,7 @@ import type { Comments, ThreadTarget } from "../../comments/index.js";
 import { mentionsOf } from "../../comments/mentions.js";
 import { internalsOf } from "../../comments/shared.js";
 import { surroundingsOf } from "../../comments/surroundings.js";
+import { getOrAdd } from "../../internal/maps.js";
 import { hasStore, KeptValues, type Kept } from "../../stores/kept.js";
 import { workOf } from "../../stores/work.js";
 import type { Draft } from "./drafts.js";
@@ -43,7 +44,7 @@ export class Keeper {
 
     static of(comments: Comments): Keeper {
         const { anchors } = internalsOf.get(comments)!;
-        return keepers.get(anchors) ?? keepers.set(anchors, new Keeper(comments)).get(anchors)!;
+        return getOrAdd(keepers, anchors, () => new Keeper(comments));
     }
 
     private constructor(private readonly comments: Comments) {

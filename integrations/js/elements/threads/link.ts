@@ -4,7 +4,7 @@ import { sharedOf } from "../../comments/shared.js";
 import { adapterListeners, editedBy, selectionHiders } from "../../internal/adapters.js";
 import { activeElement } from "../../internal/focus.js";
 import { suggesters } from "../../internal/suggested.js";
-import { all, same, type Unsubscribe } from "../../stores/store.js";
+import { addListener, all, same, type Unsubscribe } from "../../stores/store.js";
 import { h, iconButton, setAttributes, showBelow } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import { ADD } from "./icons.js";
@@ -79,8 +79,7 @@ export class PageLink {
                 controlsChanged();
             }
         };
-        adapterListeners.add(changed);
-        return all(() => stopped.abort(), () => rows.disconnect(), () => adapterListeners.delete(changed), () => {
+        return all(() => stopped.abort(), () => rows.disconnect(), addListener(adapterListeners, changed), () => {
             cancelAnimationFrame(this.#frame);
             this.#frame = 0;
             this.#mark(undefined);

@@ -1,6 +1,6 @@
 // The list box that offers users after an at sign. The focus stays in the text.
 
-import { randomId } from "../../internal/hash.js";
+import { elementId } from "../../internal/hash.js";
 import { avatar } from "../avatar.js";
 import { h, isComposing, setAttributes, showBelow } from "../dom.js";
 import { languageOf, messagesFor } from "../messages/index.js";
@@ -18,7 +18,7 @@ export interface PickerOptions extends CommonProperties {
 
 export class Picker {
     readonly #box = h("div", "picker", { popover: "manual" });
-    readonly #id = `thalweg-${randomId()}`;
+    readonly #id = elementId();
     #search: AbortController | undefined;
     #query: string | undefined;
     /* Undefined during a search, when the box may still show the previous results. */

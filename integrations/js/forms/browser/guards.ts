@@ -2,6 +2,7 @@
 
 import { isSecret } from "../../internal/secrets.js";
 import { isDate, type Control } from "../model/values.js";
+import { INPUTS } from "./inputs.js";
 import { ControlUndo } from "./undo.js";
 import { followKeys } from "./unreadable.js";
 
@@ -38,7 +39,7 @@ function preventRestoring(control: Control): void {
 
 /** Guards an element if it is a control. That never ends, because a control keeps its value after its binding. */
 export function guard(element: Element | undefined): void {
-    if (element?.matches("input, textarea, select") && !guarded.has(element)) {
+    if (element?.matches(INPUTS) && !guarded.has(element)) {
         const control = element as HTMLInputElement;
         guarded.set(control, TEXT_TYPES.has(control.type) ? new ControlUndo(control) : undefined);
         if (control.type === "number" || isDate(control)) {

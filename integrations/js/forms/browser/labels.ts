@@ -1,7 +1,7 @@
 // Each row has the ids of its template, and the browser resolves an id to its first element in the page. Renaming them would break the
 // page's scripts and styles, so labels get their controls here.
 
-import { randomId } from "../../internal/hash.js";
+import { elementId } from "../../internal/hash.js";
 import { wordsIn } from "../../internal/origin.js";
 import type { Form } from "../form.js";
 
@@ -38,7 +38,7 @@ export function linkLabels(form: Form, isRepeated: (id: string) => unknown): voi
             if (labels.some(({ id }) => id)) {
                 control.setAttribute("aria-label", labels.map(wordsIn).join(" ").trim());
             } else {
-                control.setAttribute("aria-labelledby", labels.map((label) => (label.id = `thalweg-${randomId()}`)).join(" "));
+                control.setAttribute("aria-labelledby", labels.map((label) => (label.id = elementId())).join(" "));
             }
         }
     }

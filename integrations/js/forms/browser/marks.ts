@@ -1,9 +1,11 @@
 // What a form adds to the page: texts next to controls, and the attribute `disabled`.
 
+import { create } from "../../internal/create.js";
 import { button } from "../../internal/dialogs.js";
 import { isActive } from "../../internal/focus.js";
-import { randomId } from "../../internal/hash.js";
+import { elementId, randomId } from "../../internal/hash.js";
 import { addLook } from "../../internal/look.js";
+import { getOrAdd } from "../../internal/maps.js";
 import { overlay } from "../../internal/overlay.js";
 import { wording } from "../../internal/wording.js";
 import type { ReturnedValue } from "../../stores/typed.js";
@@ -49,8 +51,7 @@ export function removeCopies(root: Element, isUsed: (row: Element) => boolean): 
 
 /** Renames the radio buttons of a row. Those with one name would be one group across all rows. */
 export function separateRadios(row: Element): void {
-    const suffix = suffixes.get(row) ?? `-${randomId()}`;
-    suffixes.set(row, suffix);
+    const suffix = getOrAdd(suffixes, row, () => `-${randomId()}`);
     for (const radio of row.querySelectorAll<HTMLInputElement>(`input[type=radio][name]:not([name$="${suffix}"])`)) {
         radio.dataset.name ??= radio.name;
         radio.name += suffix;
@@ -73,8 +74,8 @@ export function setAttribute(element: Element, name: string, value: string): voi
 
 /** Returns the element that gives a value back to its author. */
 export function returnedNote({ text, words = text, label, dismiss }: ReturnedValue, describe: (problem: Problem) => string): HTMLElement {
-    const note = markAdded(Object.assign(document.createElement("p"), { className: "thalweg-returned" }));
-    const quote = Object.assign(document.createElement("q"), { textContent: words });
+    const note = markAdded(create("p", { className: "thalweg-returned" }));
+    const quote = create("q", { textContent: words });
     quote.style.whiteSpace = "pre-wrap";
     note.setAttribute("role", "alert");
     note.append(describe(RETURNED), " ", quote, label ? ` (${label}) ` : " ", button(describe(DISMISS), dismiss));
@@ -124,8 +125,8 @@ export class Note {
         if (text !== "" && !this.#element) {
             const own = this.find?.();
             this.#created = !own;
-            this.#element = own ?? markAdded(Object.assign(document.createElement("span"), { className: `thalweg-${this.kind}` }));
-            this.#element.id ||= `thalweg-${randomId()}`;
+            this.#element = own ?? markAdded(create("span", { className: `thalweg-${this.kind}` }));
+            this.#element.id ||= elementId();
             this.#describe(this.#element.id, true);
             if (!own) {
                 setAttribute(this.#element, "role", this.kind === "error" ? "alert" : "");
@@ -164,7 +165,7 @@ export class Note {
         }
         this.#buttons?.remove();
         if (this.#element && answers.length > 0) {
-            this.#buttons = markAdded(Object.assign(document.createElement("span"), { className: "thalweg-answers" }));
+            this.#buttons = markAdded(create("span", { className: "thalweg-answers" }));
             this.#buttons.setAttribute("role", "group");
             this.#buttons.setAttribute("aria-labelledby", this.#element.id);
             this.#buttons.append(...answers.flatMap(({ label }, index) => [" ", button(label, (pressed) => {

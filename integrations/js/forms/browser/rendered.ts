@@ -9,6 +9,7 @@ import { isActive } from "../../internal/focus.js";
 import { sameJson } from "../../internal/json.js";
 import { chosenIn, isChoice, isSelect, isTyping, type Control } from "../model/values.js";
 import { asRestored } from "./copies.js";
+import { INPUTS } from "./inputs.js";
 import { formModel } from "./widgets.js";
 
 /** Whether the browser may have filled in the values of an earlier visit of the page. */
@@ -65,6 +66,6 @@ export function isChosenEarly(control: Control): boolean {
 
 /** Whether the user is in a control inside an element that has never been bound, or has changed one. */
 export function isUsedEarly(element: Element): boolean {
-    return [...element.querySelectorAll<Control>("input, textarea, select")].some((each) =>
+    return [...element.querySelectorAll<Control>(INPUTS)].some((each) =>
         isActive(each) || isTypedEarly(each) || isChosenEarly(each));
 }

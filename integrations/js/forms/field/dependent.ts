@@ -1,6 +1,7 @@
 // Tells why a select has lost the option of its stored value. After the user's own change of another field, such as a country, that value
 // is outdated. A page that follows the edit of another user, or loads its options late, must leave it alone.
 
+import { getOrAdd } from "../../internal/maps.js";
 import type { Scope } from "../scope.js";
 import type { Field } from "./field.js";
 
@@ -37,9 +38,9 @@ export class DependentSelects {
 
     /** Records the stored value that a select shows, or with an empty text that it shows none. */
     noteShown({ scope, name }: Field, text: string): void {
-        const offers = this.#offers.get(scope) ?? new Map<string, Offer>();
+        const offers = getOrAdd(this.#offers, scope, () => new Map());
         if (offers.get(name)?.text !== text) {
-            this.#offers.set(scope, offers.set(name, { text, change: this.#change }));
+            offers.set(name, { text, change: this.#change });
         }
     }
 

@@ -1,3 +1,4 @@
+import { getOrAdd } from "../../internal/maps.js";
 import type { Field } from "./field.js";
 
 /** Finds the fields of a page by their keys, without computing all keys each time. */
@@ -28,7 +29,7 @@ export class FieldLookup {
         const byKey = new Map<string, Field[]>();
         for (const field of this.fields) {
             const key = field.key();
-            byKey.set(key, [...byKey.get(key) ?? [], field]);
+            getOrAdd(byKey, key, () => []).push(field);
         }
         return byKey;
     }

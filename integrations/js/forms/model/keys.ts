@@ -1,5 +1,6 @@
 // Passes a change of a node or a map only to the listeners of its key, so that its cost does not depend on the size of a form.
 
+import { getOrAdd } from "../../internal/maps.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import { watch } from "../../stores/values.js";
 import type { FormValue } from "../options.js";
@@ -30,10 +31,8 @@ function start(value: FormValue): Watched {
 
 /** Calls a listener when a key may have another value. Changes inside that value do not count. */
 export function watchKey(value: FormValue, key: string, listener: () => void): Unsubscribe {
-    const found = watched.get(value) ?? start(value);
-    const own = found.listeners.get(key) ?? new Set();
-    watched.set(value, found);
-    found.listeners.set(key, own.add(listener));
+    const found = getOrAdd(watched, value, () => start(value));
+    const own = getOrAdd(found.listeners, key, () => new Set()).add(listener);
     return () => {
         if (own.delete(listener) && own.size === 0 && found.listeners.delete(key) && found.listeners.size === 0) {
             watched.delete(value);

@@ -5,6 +5,7 @@ import { isTreeNode, lineageOf, nodeEventsOf, placeOf, topOf } from "../../inter
 import type { TreeChangeEvents } from "../../thalweg-tree.js";
 import type { Container } from "../../thalweg.js";
 import { isReachedByKey, isUnnoticed } from "../browser/attention.js";
+import { INPUTS } from "../browser/inputs.js";
 import type { Field } from "../field/field.js";
 import type { Rows } from "./rows.js";
 
@@ -94,7 +95,7 @@ export class Lists {
         const from = activeElement();
         const { latest } = this;
         // A user who is not in another control may be on a button of that field's row.
-        const around = from === latest?.element || !from?.matches("input, textarea, select") ? lineageOf(latest?.scope.source.value) : [];
+        const around = from === latest?.element || !from?.matches(INPUTS) ? lineageOf(latest?.scope.source.value) : [];
         const own = rows.findIndex((row) => before.has(row) && around.includes(row as object));
         // By how much the index of a row changes if it keeps its distance from the user.
         const [forwards, backwards] = own < 0 ? [0, rows.length - before.size] : Array<number>(2).fill(own - before.get(rows[own])!);

@@ -1,14 +1,16 @@
 // Takes the keys of a user whose row was removed. Users type without looking, so their next Tab would select a value of another row.
 
+import { create } from "../../internal/create.js";
 import { button, createDialog, DIALOG } from "../../internal/dialogs.js";
 import { activeElement, isActive } from "../../internal/focus.js";
-import { randomId } from "../../internal/hash.js";
+import { elementId } from "../../internal/hash.js";
 import { capture } from "../../internal/listen.js";
 import { afterPress } from "../../internal/press.js";
 import type { Kept } from "../../stores/kept.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import { typedValuesOf } from "../../stores/typed.js";
 import { isUserEvent } from "../browser/focus.js";
+import { INPUTS } from "../browser/inputs.js";
 import { selectedIn } from "../browser/selection.js";
 import type { Field } from "../field/field.js";
 import { DISMISS, ROW_REMOVED } from "../model/problems.js";
@@ -43,9 +45,9 @@ function focusAfter(path: Path): void {
 function showNotice(scope: Scope, typed: Kept, path: Path, replaces: boolean): void {
     const { unsaved } = scope.page;
     const around = path.find(({ element }) => element.isConnected)?.element ?? document.body;
-    const message = Object.assign(document.createElement("p"), { id: `thalweg-${randomId()}` });
+    const message = create("p", { id: elementId() });
     const notice = Object.assign(createDialog("thalweg-removed", message), { open: true, tabIndex: -1 });
-    const box = Object.assign(document.createElement("textarea"),
+    const box = create("textarea",
         { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret, rows: 3 });
     message.textContent = scope.describe(ROW_REMOVED, around);
     box.value += replaces && box.value !== "" ? "\n" : "";
@@ -123,7 +125,7 @@ export class RemovedRows {
     watch(): Unsubscribe {
         const record = (event?: Event) => {
             const active = activeElement();
-            this.#path = event?.type === "click" && !active?.matches("input, textarea, select") ? [] : pathOf(active);
+            this.#path = event?.type === "click" && !active?.matches(INPUTS) ? [] : pathOf(active);
         };
         record();
         return capture(["focusin", "click"], record);

@@ -3,6 +3,7 @@
 import { recordIds } from "../../internal/hooks.js";
 import { acceptClick } from "../../internal/clicks.js";
 import { all } from "../../stores/store.js";
+import { INPUTS } from "../browser/inputs.js";
 import { setAttribute, setEnabled } from "../browser/marks.js";
 import type { Field } from "../field/field.js";
 import type { Form } from "../form.js";
@@ -77,7 +78,7 @@ export class Buttons {
         form.typed().forEach((field) => (!button.formNoValidate || field.ready) && field.finish());
         // An outdated rejection must not count as an invalid control.
         form.page.wrote(undefined);
-        const controls = [...form.root.querySelectorAll<HTMLInputElement>("input, textarea, select"),
+        const controls = [...form.root.querySelectorAll<HTMLInputElement>(INPUTS),
             ...form.own<HTMLInputElement>(":is(input, textarea, select)[form]")];
         if (button.formNoValidate) {
             this.#set(button);

@@ -1,6 +1,7 @@
 // Looks after the values that a user has entered and that the document lacks, also when the page is hidden or ends.
 
 import { markEdited } from "../../internal/hooks.js";
+import { listen } from "../../internal/listen.js";
 import { originOf } from "../../internal/origin.js";
 import { hasStore, isForeign, KeptValues, type Kept } from "../../stores/kept.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
@@ -29,11 +30,6 @@ export interface Interrupted extends Kept {
 const FADE_MILLIS = 600;
 
 export const isDraft = (container: Container): boolean => "merge" in container;
-
-function on(target: EventTarget | null | undefined, type: string, listener: (event: Event) => unknown): Unsubscribe {
-    target?.addEventListener(type, listener);
-    return () => target?.removeEventListener(type, listener);
-}
 
 /* Those whose container has bindings. */
 const active = new Set<Unsaved>();
@@ -88,9 +84,10 @@ export class Unsaved {
     /** Watches the page until the returned function is called. */
     watch(): Unsubscribe {
         const page = globalThis.document as Document | undefined;
+        const pause = () => this.typed.forEach((field) => field.pause());
         const setHidden = (hidden: boolean) => {
             if (hidden) {
-                [...this.#typed].forEach((field) => field.pause());
+                pause();
                 this.fields.forEach((field) => field.claimEqual());
             }
             this.#hidden = hidden;
@@ -106,7 +103,7 @@ export class Unsaved {
         this.#load();
         return all(
             work.show(),
-            on(page?.defaultView, "pagehide", (event) => {
+            listen(page?.defaultView, ["pagehide"], (event) => {
                 this.#endInterruptions();
                 setHidden(true);
                 // Otherwise the lock ends with the page, which may still write its record.
@@ -114,10 +111,10 @@ export class Unsaved {
                     setShown(false);
                 }
             }),
-            on(page?.defaultView, "blur", () => [...this.#typed].forEach((field) => field.pause())),
-            on(page?.defaultView, "pageshow", () => (setShown(true), setHidden(page?.visibilityState === "hidden"))),
+            listen(page?.defaultView, ["blur"], pause),
+            listen(page?.defaultView, ["pageshow"], () => (setShown(true), setHidden(page?.visibilityState === "hidden"))),
             this.container.on("closed", () => (this.#keep(), setShown(false))),
-            on(page, "visibilitychange", () => setHidden(page?.visibilityState === "hidden")),
+            listen(page, ["visibilitychange"], () => setHidden(page?.visibilityState === "hidden")),
             this.container.audience.on("*", () => this.#load()),
             this.container.on("connected", () => this.#load()),
             () => {

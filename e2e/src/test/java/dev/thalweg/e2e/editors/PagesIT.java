@@ -219,7 +219,7 @@ class PagesIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"clients", "unsaved-work"})
+    @ValueSource(strings = {"clients", "unsaved-work", "opening-retries"})
     void inNode(String name) throws IOException {
         wiki.runInNode(name);
     }
