@@ -1,6 +1,6 @@
 <script setup>
-import { ref } from "vue";
-import { withBase } from "vitepress";
+import { ref, shallowRef, watchEffect } from "vue";
+import { useData, withBase } from "vitepress";
 import { useSeen } from "./demo.js";
 
 /*
@@ -14,9 +14,15 @@ const page = props.element ? `/example.html?element=${props.element}`
 const place = ref();
 const seen = useSeen(place);
 
+/* Not every browser passes the scheme of a frame on to its page. */
+const { isDark } = useData();
+const root = shallowRef();
+watchEffect(() => root.value?.style.setProperty("color-scheme", isDark.value ? "dark" : "light"));
+
 /* The panel is on the same host, so that the frame can be as high as it. */
 function fit({ target: frame }) {
-  const { body } = frame.contentDocument;
+  const { body, documentElement } = frame.contentDocument;
+  root.value = documentElement;
   new ResizeObserver(() => (frame.style.height = `${body.offsetHeight}px`)).observe(body);
 }
 </script>

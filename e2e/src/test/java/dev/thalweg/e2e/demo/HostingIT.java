@@ -147,8 +147,8 @@ class HostingIT {
 
         page.navigate(browser.server().address("/docs/elements.html"));
         page.locator(".demo").first().scrollIntoViewIfNeeded();
-        assertThat(page.locator(".demo iframe").first().contentFrame().locator("html"))
-                .hasCSS("background-color", "rgb(18, 24, 30)");
+        assertThat(page.locator(".demo iframe").first().contentFrame().locator("body"))
+                .hasCSS("background-color", "rgb(22, 24, 29)");
     }
 
     @Test
