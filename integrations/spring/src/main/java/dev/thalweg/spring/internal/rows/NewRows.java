@@ -211,7 +211,7 @@ final class NewRows {
             Map<String, List<String>> found = new HashMap<>();
             keys.stream().gather(Gatherers.windowFixed(PAGE)).forEach(page -> tables.tenantsOf(firstTenant, page)
                     .forEach((key, tenant) -> found.computeIfAbsent(tenant, _ -> new ArrayList<>()).add(key)));
-            return found;
+            return Map.copyOf(found);
         } else if (link.tenantScope != null && sessionTenant == null) {
             if (!warnedOfTenants.getAndSet(true)) {
                 LOG.log(Level.INFO, "Hibernate does not tell the link '" + link.prefix

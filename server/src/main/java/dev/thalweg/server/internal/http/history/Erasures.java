@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Erases the history of documents, and replaces users in it. Any node accepts a request, and the owner of each document
@@ -88,8 +89,8 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
             return List.of();
         }
         // Attachments keep the id that their document had when they were stored.
-        List<DocumentKey> owners = new ArrayList<>(DocumentIndex.beside(store, shared));
-        owners.add(shared);
+        List<DocumentKey> owners = Stream.concat(Stream.of(shared), DocumentIndex.beside(store, shared).stream())
+                .toList();
         overwrite(store, lost);
         return owners;
     }
