@@ -448,6 +448,9 @@ public final class EmbeddedService implements AutoCloseable {
          * Forms a cluster with the other instances that use the same PostgreSQL database, so that clients can connect to
          * any of them. The application needs {@code dev.thalweg:thalweg-service-cluster}. The others connect to the
          * address from which this machine reaches the database, at port 7072 or, if that is taken, at a free one.
+         *
+         * <p>If an instance detects that it reaches a remote database through a proxy on its own machine, it listens on
+         * the address of the machine's name instead.
          */
         public Builder cluster() {
             return cluster(null, 0);

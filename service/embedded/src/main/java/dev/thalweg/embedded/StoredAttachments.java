@@ -57,6 +57,10 @@ public final class StoredAttachments {
      * Moves the attachments of all documents to the bucket, including those of their histories. New attachments go there,
      * too.
      *
+     * <p>Each attachment is compared with its hash, and moved in a transaction of its own. The attachments of an
+     * imported tenant, and of a duplicate from another tenant, arrive in the database. The service then moves them by
+     * itself, unless an outage or a restart interrupts that.
+     *
      * @throws StoreException if the database or the bucket fails
      */
     public Moved moveToBucket() throws StoreException {
@@ -96,6 +100,8 @@ public final class StoredAttachments {
      * Deletes the {@linkplain #unknownKeys unknown keys} permanently, and returns them. A later state of the database than
      * the restored one then lacks these attachments.
      *
+     * <p>It deletes only keys of the form {@code attachment-UUID} directly below the prefix.
+     *
      * @throws StoreException also if another database, or a copy or the original of this one, has used the same bucket and
      *             prefix; nothing is deleted then
      */
@@ -107,6 +113,9 @@ public final class StoredAttachments {
      * Lets this installation delete from the bucket again, after it has found that a copy or the original of its database
      * uses the same prefix. Call it when the copy has a prefix of its own, or when the other installation has been given up.
      * It waits up to a minute for an objection. On an installation that may delete, it changes nothing.
+     *
+     * <p>After a restart, restore or failover of PostgreSQL, an installation waits that minute by itself before it
+     * deletes, unless one of its services has kept running. Clients wait two minutes for an erasure.
      *
      * @throws StoreException if the other installation still runs with this prefix, or if the database or the bucket fails
      */

@@ -35,6 +35,10 @@ import software.amazon.awssdk.utils.Md5Utils;
  * Stores attachments below a prefix of an S3 bucket. It needs the permissions {@code s3:GetObject}, {@code s3:PutObject}
  * and {@code s3:DeleteObject} below the prefix, and {@code s3:ListBucket}. To {@linkplain #erase erase} versions, it
  * also needs {@code s3:DeleteObjectVersion} and {@code s3:ListBucketVersions}. Thread-safe.
+ *
+ * <p>If an erasure cannot delete the versions, the service reports that in the {@code retainedAttachments} of the
+ * result, in the log with each key, and for an hour in its health. Within the deletion delay, repeating the erasure
+ * tries again. Bytes that wait for their deletion do not count towards quotas.
  */
 /*
  * All requests are idempotent, so the client may repeat them. Keys are deleted one by one, because DeleteObjects needs a

@@ -12,8 +12,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code backup}: saves all data of a service. */
-@Command(name = "backup", mixinStandardHelpOptions = true, sortOptions = false, description = "Saves all documents, accounts, keys and webhooks as they are at one moment. The source is only read, and a service can use it meanwhile. The previous backup in the folder remains until the new one is complete.")
+@Command(name = "backup", mixinStandardHelpOptions = true, sortOptions = false, description = "Saves all documents, accounts, keys and webhooks as they are at one moment. The source is only read, and a service can use it meanwhile. The previous backup in the folder remains until the new one is complete.", footer = BackupCommand.DETAILS)
 final class BackupCommand extends AdminCommand {
+    static final String DETAILS = """
+
+            The backup has both kinds of documents with their history, named versions and attachments, the records of \
+            deletions, users with their sessions, tenants with their keys, and webhooks. Only its owner can open its \
+            folder. The service can delete old data meanwhile.
+
+            The disk needs space for the previous backup, the new one, and another copy of a folder's local-first \
+            documents. After a failure or a kill, run the command again.
+
+            The previous backup is not replaced if the source is another service, has no accounts although the backup \
+            has some, or has new damage. The command then ends with status 1, so that a nightly job with the wrong \
+            source destroys nothing. A service is recognized by its id, which copy and restore keep.
+
+            To transfer a backup to a mounted disk, give that backup as the source. The copy has the time of the \
+            original, and does not replace a later backup.""";
+
     @Parameters(index = "0", paramLabel = "SOURCE", description = "Folder of a service, or URL of its database.")
     private String source = "";
 

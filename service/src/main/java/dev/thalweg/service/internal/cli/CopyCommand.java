@@ -12,8 +12,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code copy}: adds the documents of one folder or database to another. */
-@Command(name = "copy", mixinStandardHelpOptions = true, sortOptions = false, description = "Copies all documents that the target does not have, or has in an older state. An interrupted copy continues when it is started again. A service can use the source meanwhile, but not the target. Documents that only the target has remain, so use backup for backups.")
+@Command(name = "copy", mixinStandardHelpOptions = true, sortOptions = false, description = "Copies all documents that the target does not have, or has in an older state. An interrupted copy continues when it is started again. A service can use the source meanwhile, but not the target. Documents that only the target has remain, so use backup for backups.", footer = CopyCommand.DETAILS)
 final class CopyCommand extends AdminCommand {
+    static final String DETAILS = """
+
+            The accounts include the members of documents and the revocations. Without --accounts, the command says \
+            that they were left out.
+
+            A document in the target is not changed if it has another history, newer operations, or a version that \
+            was saved or renamed there. The command lists such a document, and ends with status 1. It also lists the \
+            documents that only the target has.""";
+
     @Parameters(index = "0", paramLabel = "SOURCE", description = "Folder of a service or of a backup, or URL of its database.")
     private String source = "";
 

@@ -20,8 +20,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code export}: writes a document to a file. */
-@Command(name = "export", mixinStandardHelpOptions = true, sortOptions = false, description = "Writes a service document with its history to a JSON file. A service can use it meanwhile.")
+@Command(name = "export", mixinStandardHelpOptions = true, sortOptions = false, description = "Writes a service document with its history to a JSON file. A service can use it meanwhile.", footer = ExportCommand.DETAILS)
 final class ExportCommand extends AdminCommand {
+    static final String DETAILS = """
+
+            The file includes the named versions up to its last operation, with their attachments. If the storage has \
+            lost an attachment, the command writes the rest, names that attachment, and ends with status 1.
+
+            With --values, the command names each object that Thalweg cannot read, and then ends with status 1. The \
+            file lacks such an object, or has its last readable state.""";
+
     @Parameters(index = "0", paramLabel = "SOURCE", description = "Folder of a service or of a backup, or URL of its database.")
     private String source = "";
 

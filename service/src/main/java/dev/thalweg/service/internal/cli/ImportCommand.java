@@ -22,8 +22,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code import}: creates a document from a file. */
-@Command(name = "import", mixinStandardHelpOptions = true, sortOptions = false, description = "Creates a service document from a file that was written by export. A service can use a database meanwhile, but not a folder.")
+@Command(name = "import", mixinStandardHelpOptions = true, sortOptions = false, description = "Creates a service document from a file that was written by export. A service can use a database meanwhile, but not a folder.", footer = ImportCommand.DETAILS)
 final class ImportCommand extends AdminCommand {
+    static final String DETAILS = """
+
+            The command creates the whole document or nothing, and can be repeated. It rejects a file whose contents \
+            do not match their checksums. If you have edited operations on purpose, remove the member sha256 from the \
+            file.""";
+
     @Parameters(index = "0", paramLabel = "TARGET", description = "Folder of a service, or URL of its database.")
     private String target = "";
 

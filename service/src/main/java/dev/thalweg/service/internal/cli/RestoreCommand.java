@@ -11,8 +11,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code restore}: creates the data of a service from a backup. */
-@Command(name = "restore", mixinStandardHelpOptions = true, sortOptions = false, description = "Checks a backup and restores all of it, or nothing. The target must have no documents, users or tenants, and no service may use it meanwhile.")
+@Command(name = "restore", mixinStandardHelpOptions = true, sortOptions = false, description = "Checks a backup and restores all of it, or nothing. The target must have no documents, users or tenants, and no service may use it meanwhile.", footer = RestoreCommand.DETAILS)
 final class RestoreCommand extends AdminCommand {
+    static final String DETAILS = """
+
+            The command never overwrites or merges data. After a failure or a kill, run it again. If the target \
+            already has exactly the data of the backup, it ends with status 0.""";
+
     @Parameters(index = "0", paramLabel = "BACKUP", description = "Folder that was written by backup.")
     private String backup = "";
 
