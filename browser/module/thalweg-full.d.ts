@@ -37,6 +37,9 @@ export interface DuplicateResult {
  *
  * The promise rejects with status 409 if the new document exists, and with 422 if a rule rejects it or a data type is not supported.
  *
+ * The new document has the comments and pending suggestions of the original, but not its named versions, members or lock. The content must
+ * fit into the limit `max-body`. Rules see a new document, so `Comments.rule` accepts the comments of other users only from a moderator.
+ *
  * @param id of the original, or its URL; the copy is made at the same service
  */
 export function duplicate<S extends ContainerSchema>(client: ThalwegClient, id: string, schema: S,

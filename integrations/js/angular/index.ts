@@ -198,8 +198,8 @@ function injectBinding<E extends HTMLElement, O extends object>(
  * - If a new value selects none of a group's radio buttons, their `FormControl` keeps the previous one.
  *
  * @param settings with `reactive`, the controls may also belong to a reactive form, which then follows the document: a control sends
- *     `input` and `change` when the binding has changed its value. So it becomes `dirty`, and your handlers also run for the edits of
- *     other users
+ *     `input` and `change` when the binding has changed its value. So it becomes `dirty`, and your validators and handlers also run for
+ *     the edits of other users
  */
 export function injectForm(
     element: View<HTMLElement>, options: MaybeSignal<FormOptions | undefined>, settings: { readonly reactive?: boolean } = {},

@@ -40,6 +40,10 @@ const plugins = Facet.define<ViewPlugin<Connection>>();
  *
  * The editor shows no formatting. The attributes and markers of a rich text stay stored, and a marker is shown as the character U+FFFC. Typed
  * text has no attributes.
+ *
+ * CodeMirror's history may stay installed, as in `basicSetup`, but do not call its `undo` and `redo`. Transactions for the edits of others
+ * and for undo have the annotation `Transaction.remote`, and skip filters. Annotate your own with `Transaction.addToHistory.of(false)` to
+ * keep them out of undo.
  */
 export function collaboration(options: BindingOptions): Extension {
     const policy = new Policy(options);

@@ -169,6 +169,11 @@ function reasonOf(error: Error & { status?: number }): string {
  *   seconds. It is also `missing` if the browser cannot decode it, or a content security policy blocks it.
  * - The clipboard gets the bytes of images, so pasting into another document, or after a reconnect, uploads them again. Images that
  *   have not loaded are downloaded when they are copied or cut, and a paste in the same page waits for them.
+ *
+ * Another page can paste such an image only if its download ends before the user leaves the window, and if the origin is secure.
+ *
+ * The `src` of an image is the path of its handle, such as `/_blobs/ID`. Its `img` has `data-attachment` with `loading`, `loaded` or
+ * `missing`.
  */
 export function attachedImages(options: ImageOptions): Plugin {
     return imagePlugin(options, true);

@@ -32,7 +32,22 @@ export interface EditedContainer {
     on(event: "closed" | "connected" | "channelAttached" | "connectionStateChanged", listener: () => void): () => void;
 }
 
-/** The options of all editor bindings. */
+/**
+ * The options of all editor bindings.
+ *
+ * Undo reverts only the edits of this editor and its user's restores of versions, and moves the caret to the change. A pause of 500 ms ends
+ * a step. In a document with `undoAll`, the editor's keys and `document.undo()` share one stack, which covers the whole document and
+ * outlives the editor. The keys skip the steps that change comments.
+ *
+ * If other edits have removed or replaced all that a step did, its undo changes nothing, and the next one reverts the step before it.
+ * `thalweg-editor` then tells the user. Other editors dispatch the DOM event `thalweg-undo-refused`, which bubbles. Its `detail.redo` tells
+ * whether it was a redo.
+ *
+ * While an input method composes a word, the edits of others wait, for at most five seconds at a time. An edit near that word, and all
+ * later edits, are shown only when the word is complete.
+ *
+ * If other users change a text while it is dragged, a drop outside its editor has no effect.
+ */
 export interface BindingOptions extends ContentOptions {
     /**
      * With `container`, pass the `SharedString` itself: its handle tells its cursors from those of other strings. The editor also
@@ -41,6 +56,7 @@ export interface BindingOptions extends ContentOptions {
      * Of the changes that arrive at once, the editor shows the first 50 one by one, and the others in batches of up to 100. Each
      * batch is one update, in which consecutive keys are one insertion. An incomplete batch follows in a microtask, before the user
      * can type. Until then, a listener of the text or of the document finds the editor behind the text. Its edits are merged.
+     * To follow what an editor shows, listen to its own updates.
      */
     readonly text: Text;
     /**

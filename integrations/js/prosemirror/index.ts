@@ -50,6 +50,9 @@ export interface CollaborationOptions extends BindingOptions {
  * An error while a remote change is shown is reported like that of any listener, and the view is built again from the text in a
  * microtask. If a plugin throws again, the states of all plugins can be reset. If that fails too, the editor logs the error, refuses
  * edits, and tries again at the next change.
+ *
+ * Edits other than typing, such as Enter or formatting, read the changed child of the document and its two neighbours again, even if these
+ * are long lists or tables.
  */
 export function collaboration(options: CollaborationOptions): Plugin {
     const suggester = options.suggestions && suggesters.get(options.suggestions);

@@ -43,7 +43,7 @@ const connected = new WeakSet<Quill>();
  *   `codeBlock`.
  * - `list` and its `indent` are nested containers of the types `bulletList`, `orderedList` or `taskList`.
  * - `align`, `direction` and the `indent` of other lines are the block's attributes `textAlign`, `dir` and `indent`.
- * - `image` is an inline `image`.
+ * - `image` is an inline `image`. To show it inline in Tiptap, use `Image.configure({ inline: true })`.
  * - Your own inline format is a mark of its name, with the value `true` or `{ value }`. Your own block attributor is a block attribute
  *   of its name.
  * - `formula` and your own inline embeds are embeds of their names, with the attribute `value`.
@@ -56,6 +56,7 @@ const connected = new WeakSet<Quill>();
  * - An unknown block is a paragraph. The further paragraphs of a list item are indented paragraphs.
  * - A heading or code inside a list or quote, and a list inside a quote, are shown without what surrounds them.
  * - Text with an unknown mark is plain. What is typed inside it gets the mark.
+ * - Formats that Quill's option `formats` leaves out, and links and images with unsafe URLs, are not shown.
  *
  * Other users see the caret at the end of a selection, because Quill's selections have no direction.
  *

@@ -252,6 +252,11 @@ public final class ThalwegClient implements AutoCloseable {
      * Reads a service document with all edits that the service has stored. This client does not connect to it, so other
      * clients do not see it, and the service stores nothing.
      *
+     * <p>The client keeps a large document in memory for a minute, so that the next call only has to apply the new
+     * edits. To benefit from that, use one client and one type for all reads, and return only plain values: texts,
+     * numbers, JSON, and records or collections of these. Reads and projections keep documents in up to an eighth of
+     * the heap.
+     *
      * @param id     of the document, or its <a href="#urls">URL</a>
      * @param reader runs on the client's thread, and must not block. It cannot edit the document, which is closed when
      *               it returns. Only if it returns a plain value is a large one kept and updated for the next call
@@ -562,6 +567,9 @@ public final class ThalwegClient implements AutoCloseable {
      * Replaces the id and the name of a user in the history and the comments of all service documents of the tenant. This
      * needs the scope {@code doc:manage}, in a token for no document. After a failure, repeat the request.
      *
+     * <p>The service reads every document of the tenant. If a document names the user, its clients reconnect. The
+     * user's suggestions can get the new id with a suffix such as {@code #2}.
+     *
      * @return the ids of the documents that have changed. If some are damaged, it changes all others, and then fails with a
      *         {@link ServiceException} that names them
      */
@@ -647,6 +655,10 @@ public final class ThalwegClient implements AutoCloseable {
     /**
      * Creates a document with the stored state of another one and its attachments, for example from a template. The new
      * document has no history, and nothing that was removed except what the result lists.
+     *
+     * <p>It leaves out what an erasure deletes. It has the comments and pending suggestions of the original, but not
+     * its named versions, members or lock. The content must fit into the limit {@code max-body}. Rules see a new
+     * document, so {@code Comments.rule} accepts the comments of other users only from a moderator.
      *
      * @param id    of the document, or its URL; the copy is made at the same service
      * @param newId the id of the new document, or null to let the service choose one

@@ -164,6 +164,9 @@ public final class EmbeddedService implements AutoCloseable {
      * Documents are served in the order of their first waiting edit, and tenants take turns. An event can also be lost
      * if the database fails during a write, so that the service does not learn its result.
      *
+     * <p>A slow listener delays neither clients nor other listeners. To learn who has made each single change, keep the
+     * document open and call its {@code onRemoteEdit}.
+     *
      * @return ends the calls
      * @throws IllegalStateException if the service is closed
      */

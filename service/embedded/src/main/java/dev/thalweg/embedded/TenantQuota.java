@@ -10,6 +10,10 @@ import java.util.TreeMap;
  * What one tenant may use. Where it has no value, the service's {@linkplain Limit#isQuota limit for all tenants} applies,
  * which by default is none. Immutable; each {@code with} returns a changed copy, and throws an
  * {@link IllegalArgumentException} for a value below 1.
+ *
+ * <p>An instance measures how much a tenant has stored, and spends at most a tenth of the time on that. If a
+ * measurement takes three seconds, freed space can therefore take 30 seconds to count. An upload that waits for space
+ * is tried again within 30 seconds at first, and later within five minutes. Reloading the page tries it at once.
  */
 public final class TenantQuota {
     /** Has no values of its own. */
