@@ -379,6 +379,8 @@ public final class ThalwegClient implements AutoCloseable {
      * Deletes the documents of both kinds that have an id, permanently and even if they are locked. The tokens that have
      * been issued for them are revoked, which takes up to a second. This needs the scope {@code doc:manage}.
      *
+     * <p>It also deletes the documents of lost linked rows that had this id.
+     *
      * @param id of the document, or its URL
      * @return fails with a {@link ServiceException}, with the code 404 if there is no such document
      */
