@@ -1,4 +1,4 @@
-// Two users try in Chromium what docs/shared-page.md has added to the application in the folder shop.
+// Two users try in Chromium what docs/shared-page.md and docs/inbox-and-new-rows.md have added to the application in the folder shop.
 // tools/scripts/test-tutorial passes the application's address, the browser, and a folder for screenshots.
 import assert from "node:assert/strict";
 import { setTimeout } from "node:timers/promises";

@@ -18,7 +18,7 @@ import java.util.List;
  * <li>a tree whose earlier content does not fit its present schema. Schemas are never restored;
  * <li>a tree that was not initialized yet and requires a root, if the operations since are not available or its first
  *     content has a handle;
- * <li>the fields and texts of a linked document that must stay as they are, see docs/reference/history.md;
+ * <li>the fields and texts of a linked document that must stay as they are, see docs/reference/linked-restores.md;
  * <li>a selected field whose row is not in both states;
  * <li>the position of an interval whose text had been removed at the point;
  * <li>an attachment whose bytes have been deleted. Its handle becomes null.

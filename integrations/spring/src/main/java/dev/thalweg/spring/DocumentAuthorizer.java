@@ -63,7 +63,7 @@ public interface DocumentAuthorizer {
     /**
      * Returns the authorities that rules get from {@code Edit.authorities()}; by default all of the user's. If the
      * application has rules, they are in the user's token, and other users do not see them. Each takes ten characters more
-     * than its name, and a token has room for 2,000.
+     * than its name, and a token has room for 2,000. That is enough for about 70 authorities.
      */
     default Set<String> authorities(Authentication user, String documentId) {
         return user.getAuthorities().stream().map(GrantedAuthority::getAuthority).filter(Objects::nonNull)

@@ -31,7 +31,8 @@ import org.springframework.security.core.Authentication;
  * <p>Options return a copy. They name components by paths without indexes, such as {@code pets.name}. An unknown path, or
  * a component that cannot be mapped, stops the start of the application. Thread-safe.
  *
- * <p>Edits of the backend are written like those of users. So is the restore of a version.
+ * <p>Edits of the backend are written like those of users. So is the restore of a version. The
+ * {@linkplain dev.thalweg.spring package} describes transactions, locks, validation, refreshes and restores.
  */
 public final class RowLink {
     /**
@@ -54,10 +55,14 @@ public final class RowLink {
          *
          * <p>While a listener is running, one more edit of its document is saved. After a second, so are all edits of
          * the application's own {@code ThalwegClient}, so the listener can wait for one. Their listeners wait for their
-         * turn, unless the links have no connection left and a listener has run for ten seconds. That is logged.
+         * turn, unless the links have no connection left and a listener has run for ten seconds. One such edit at a
+         * time then gets a further connection, and the loss of the order is logged. All clients with {@code doc:manage}
+         * or in the service's process count as the application's own.
          *
          * <p>A hook that exceeds the time limit is not interrupted, but its transaction is ended, and its further
          * statements fail. It runs outside any request, so beans with the scope of a request or session fail.
+         * A hook runs into that limit if it uses {@code REQUIRES_NEW} to insert a row that refers to a deleted entity,
+         * or in MariaDB to any locked one. The log shows where the hook is waiting.
          *
          * @param entity the locked root, as the table has it
          * @param edit   changes the entities and flushes them. Run it once on the calling thread, or throw
@@ -86,7 +91,9 @@ public final class RowLink {
      * <li>Let the binding of a page create the rows of a list. If a child has a required column that the record lacks,
      * set it in a field initializer or a {@code @PrePersist} method, which can read the parent and the author's
      * {@code Authentication}.
-     * <li>A new row has the class that its list declares. If that is abstract, adding a row is rejected.
+     * <li>A new row has the class that its list declares. If that is abstract, adding a row is rejected. The log of the
+     * start names each list to which users can never add a row, such as one with a required reference that lacks
+     * {@link #allowReference}.
      * <li>A list of keys or values is a set, on either side of a {@code @ManyToMany}. Only the additions and removals
      * of an edit are written. They never conflict, and delete no entity. Other elements keep their order and
      * duplicates.
@@ -127,8 +134,7 @@ public final class RowLink {
      * <ul>
      * <li>If other code changes the column, only the words that differ are replaced, so comments and suggestions on the
      * others stay. Edits wait for that refresh, and both changes are kept, also of the same word.
-     * <li>After the database or the documents are restored from a backup, the column wins. If a version is restored in
-     * which the text was empty, the text stays as it is, and is reported in {@code omitted}.
+     * <li>After the database or the documents are restored from a backup, the column wins.
      * <li>If a hook or a constraint of any attribute refuses an edit of the text, the keys that continue this edit are
      * taken back, too. All these words are returned when the user pauses for a second.
      * <li>If a hook removes or replaces words, editors show that at the first poll after a pause of two seconds. The
@@ -165,6 +171,11 @@ public final class RowLink {
      * An undo that would then lack markup is rejected, unless you call {@link #allowSimplifying}, and a restore names the
      * text in its preview and its result. A copy has only the standard markup.
      *
+     * <p>A restore brings back the markup of what any user has removed, even after a restart. Edits are forgotten when
+     * other code changes the column because that code may have sanitized it. A restore then brings back only the words
+     * and their formats. Its preview also names the text if other code or an earlier release may have removed that
+     * content from a column that had hidden markup in that version, or still has some.
+     *
      * <p>The tags of templates, such as those of FreeMarker, Velocity and Handlebars, keep their source and their place.
      * An edit is rejected if it would change or move one that the user has not touched, paste one with escaped characters,
      * or leave a hidden end tag without its start tag, unless you call {@link #allowSimplifying}. Users can edit and add
@@ -173,7 +184,9 @@ public final class RowLink {
      * <p>An edit that cannot be applied in this way is rejected with {@code row-invalid-value}, such as one inside a
      * MathML formula. A value is read-only if it cannot be written back unchanged, or if browsers might parse it in
      * another way. With {@link #allowSimplifying}, both are written in the standard markup instead. A value is also
-     * read-only if it has more than 256 levels of elements, or is too large for the maximum heap.
+     * read-only if it has more than 256 levels of elements, or is too large for the maximum heap. Its memory is
+     * estimated as 480 bytes for each character of the text, 550 for each element of the column, and 1,100 for each
+     * element that editors show.
      *
      * <p>A new paragraph, item or cell repeats the class and style of a neighbour of its kind. An emptied text still
      * has its comments, frames and scripts. The block comments of WordPress do not follow when users split, join or
@@ -182,8 +195,10 @@ public final class RowLink {
      * <p>The element {@code thalweg-status} names a text that is read-only. A hook that sanitizes the column removes
      * the kept markup at the first edit, unless its rules allow that markup.
      *
-     * <p>In a Tiptap of your own, leave the option {@code inline} of {@code Image} off, because it hides each image
-     * that is alone in its paragraph.
+     * <p>Give a Tiptap of your own an extension for everything in the column. {@code StarterKit} alone hides images and
+     * colours, and shows cells as paragraphs, although the column keeps all of them. Add {@code TextStyleKit},
+     * {@code TableKit} and {@code Image}. Leave the option {@code inline} of the latter off, because it hides each
+     * image that is alone in its paragraph.
      *
      * @throws IllegalStateException without the dependency {@code thalweg-richtext}, which the starter includes
      */
@@ -354,7 +369,9 @@ public final class RowLink {
     }
 
     /**
-     * Returns the id of a row's document, for the {@code name} of {@code thalweg-document}. It makes no query.
+     * Returns the id of a row's document, for the {@code name} of {@code thalweg-document}. It makes no query. If
+     * this bean is named {@code productLink}, Thymeleaf calls it with
+     * <code>th:name="${&#64;productLink.documentId(product.id)}"</code>.
      *
      * @throws IllegalArgumentException if the link {@linkplain #encodeKeys encodes keys}, and this one has an unpaired
      *                                  surrogate
@@ -449,7 +466,9 @@ public final class RowLink {
      * after a row was deleted for good: another row with the same key can otherwise get this document.
      *
      * <p>If Hibernate generates that key again, as after a restore of the tables, the link moves the earlier document to a
-     * reserved id. This method and {@link #eraseHistory} also delete what was moved.
+     * reserved id. This method and {@link #eraseHistory} also delete what was moved. The application's thread does not
+     * wait for the move, but the tokens and refreshes of the same instance do. A move that has failed is repeated
+     * before that instance issues a token, unless the document has changed since.
      *
      * <p>While the root row is missing, edits are rejected and forms close with 403. The link never deletes the
      * document by itself, because a job may delete a row and insert it again. With open-in-view, this call needs a

@@ -27,7 +27,11 @@ public interface Rows<K, R> {
      * To refuse a value, throw {@link Write#rejection}.
      *
      * <p>In PostgreSQL, the transaction is {@code REPEATABLE READ}, so a query after a lock misses what was committed
-     * during the wait. A check of other rows therefore needs a constraint, or must update the row that it locks.
+     * during the wait. A check of other rows therefore needs a constraint, or must update the row that it locks, which
+     * makes the later transaction start again.
+     *
+     * <p>A deleted row that a restore or an undo brings back is new, but has its former read-only values. This method
+     * decides whether to insert those.
      *
      * @param before what {@link #load} has returned in this transaction
      * @param after  the same with the edit. A row is new if {@code before} lacks its identifier; do not insert its

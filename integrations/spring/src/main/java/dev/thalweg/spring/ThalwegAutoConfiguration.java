@@ -21,15 +21,27 @@ import org.springframework.context.annotation.Import;
  * tokens and no cookies, so it permits pages of all origins unless {@code thalweg.embedded.origins} lists some.
  * <li><b>Shared port.</b> All other paths below {@code thalweg.path} belong to the embedded service, which receives no
  * cookies. {@code server.ssl} and {@code server.compression} apply, and an idle connection takes no thread. In
- * {@code http.server.requests}, these requests have a {@code uri} without ids.
+ * {@code http.server.requests}, these requests have a {@code uri} without ids. The service also listens on a free port
+ * of 127.0.0.1, unless {@code thalweg.embedded.host} or {@code thalweg.embedded.port} is set.
+ * <li><b>Scripts.</b> Brotli makes scripts smaller than gzip does. To serve a {@code main.js.br} that lies beside
+ * {@code main.js}, set {@code spring.web.resources.chain.enabled} and {@code spring.web.resources.chain.compressed} to
+ * {@code true}.
+ * <li><b>Unattended pages.</b> A key, a click, a touch, or a move of the pointer or the wheel counts as a use of a
+ * page, even in a frame of the same origin. Pages without a session, workers, and programs outside browsers never
+ * pause.
+ * <li><b>Logouts.</b> A servlet filter hides the cookies of a browser that has just logged out from its requests below
+ * {@code thalweg.path}. It does so for a minute, on the instance that has handled the logout. Otherwise remember-me
+ * could log the user in again when an open page asks for a token. For the same reason, a user whom a listener of
+ * {@code LogoutSuccessEvent} revokes loses the tokens a second after that request, and not during it.
  * <li><b>Schema.</b> A {@code currentSchema} in the service's URL is ignored if it is that of
  * {@code spring.datasource.url}, or if the schema has other tables. If the service's tables are already there, they
  * remain in use.
  * <li><b>Events.</b> With an embedded service, listeners run on one thread, or on up to
  * {@code thalweg.embedded.listener-threads}. With a remote one, they run on the thread of the webhook's request, in one
  * instance of the application. Webhooks of all types are also published as {@code WebhookEvent}.
- * <li><b>Cluster.</b> Only the instance that owns a document publishes its events. Locks, revocations and projections
- * are in the database, so they hold for all instances. With {@code thalweg.embedded.cluster.enabled=true}, the
+ * <li><b>Cluster.</b> Only the instance that owns a document publishes its events. Its rules check the edits, even if
+ * other instances already have newer ones. Locks, revocations and projections are in the database, so they hold for
+ * all instances. With {@code thalweg.embedded.cluster.enabled=true}, the
  * application does not start without {@code thalweg-service-cluster}.
  * <li><b>Actuator.</b> {@code management.health.thalweg.enabled=false} removes the health component. The endpoints
  * {@code env} and {@code configprops} hide the key, the webhook's secret and the database's password, also with
