@@ -119,8 +119,7 @@ class StoredProductionTest {
         }
         // Before this build migrates the tables, so that they are those of the release.
         long ageMillis = System.currentTimeMillis() - Long.parseLong(stored.string("written"));
-        try (Connection accounts = sqlite ? DriverManager.getConnection("jdbc:sqlite:" + place + "/accounts.sqlite")
-                : DriverManager.getConnection(place + "?currentSchema=thalweg", "postgres", "")) {
+        try (Connection accounts = accounts(place, sqlite)) {
             moveTimes(accounts, ageMillis);
             redirectWebhooks(accounts);
         }
@@ -138,12 +137,22 @@ class StoredProductionTest {
         }
         String option = sqlite ? "--data" : "--database";
         if (stored.has("issuer")) {
-            assertThat(ProductionService.refusal(folder, option, place, "--login", "github=client@" + receiver))
-                    .contains("had the issuer " + stored.string("issuer"));
+            try (Connection accounts = accounts(place, sqlite); Statement statement = accounts.createStatement()) {
+                // Only the issuer of a provider with accounts is kept, and the release has stored none.
+                statement.execute("INSERT INTO account_identity SELECT 'github', 'added', min(id) FROM account_user");
+                assertThat(ProductionService.refusal(folder, option, place, "--login", "github=client@" + receiver))
+                        .contains("had the issuer " + stored.string("issuer"));
+                statement.execute("DELETE FROM account_identity WHERE subject = 'added'");
+            }
         }
         ProductionService service = new ProductionService(folder, option, place);
         started.add(service);
         return service;
+    }
+
+    private static Connection accounts(String place, boolean sqlite) throws SQLException {
+        return sqlite ? DriverManager.getConnection("jdbc:sqlite:" + place + "/accounts.sqlite")
+                : DriverManager.getConnection(place + "?currentSchema=thalweg", "postgres", "");
     }
 
     /** Returns the URL of a new database with the contents of a dump. */
