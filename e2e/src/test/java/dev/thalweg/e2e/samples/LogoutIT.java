@@ -187,7 +187,7 @@ class LogoutIT {
             awaitWaiting(sql, "advisory");
             String token = await().atMost(WAIT)
                     .until(() -> ada.askForToken().join(), response -> response.statusCode() == 200).body()
-                    .replaceFirst(".*:\"(.+)\".*", "$1");
+                    .replaceFirst(".*\"token\":\"([^\"]+)\".*", "$1");
             assertThat(ada.statusWith(token)).isEqualTo(200);
             sql.execute("select pg_advisory_unlock(7)");
             logout.join();
