@@ -105,7 +105,9 @@ class ConsoleFormsIT extends ConsoleFixture {
         click(ida, "Rename tenant");
         assertThat(heading(ida)).hasText(MARKUP);
         ida.getByLabel("Invite as").selectOption("owner");
-        click(ida, "Invite");
+        ida.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Invite").setExact(true)).press("Enter");
+        assertThat(ida.locator("[data-secret]")).hasCount(1);
+        assertThat(ida.locator("form:has(:text-is('Invite as'))")).isFocused();
         String grant = "the tenant '" + MARKUP + "' (ponds) as owner, who manages everything.";
 
         ida.navigate(ida.locator("[data-secret]").textContent());

@@ -98,9 +98,11 @@ function invitationList(at, address, document, open, roles) {
     { title: "Valid until", cell: ({ expires }) => date(expires) },
     { title: "", plain: true, cell: ({ id }) => actionButton("Withdraw", () => request("DELETE", `${owner}/${path("invitations", id)}`)) },
   ], open),
-  form([field("Invite as", { name: "role", value: "member" }, roles)], "Invite", async ({ role }) => {
+  form([field("Invite as", { name: "role", value: "member" }, roles)], "Invite", async ({ role }, shown) => {
     const { id, invitation } = await post(`${address}/invitations`, { role, document });
     links.set(id, new URL(`#invitation=${invitation}`, location.href).href);
+    // Otherwise a second Enter would create another invitation.
+    Object.assign(shown, { heir: true, tabIndex: -1 }).focus({ preventScroll: true });
   }, { class: "filter" }),
   h("div", { "aria-live": "polite" }, open.filter(({ id }) => links.has(id))
     .map(({ id, role }) => secret(`Send this link to the new ${role}. It is shown only on this visit.`, links.get(id))))];
