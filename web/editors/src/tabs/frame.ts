@@ -106,8 +106,8 @@ export class Frame<S extends ContainerSchema> {
     #status(): [state: string, title: string, detail: string] | undefined {
         const { clients, contents } = this.#options;
         const cut = clients.filter(({ link }) => link.isCut).map(({ letter }) => letter);
-        const [held] = clients.flatMap(({ letter, container }) =>
-            workOf(container).pieces.flatMap(({ kind }) => (HELD[kind] ? `${letter} has ${HELD[kind]}` : [])));
+        const held = clients.flatMap(({ letter, container }) =>
+            workOf(container).pieces.flatMap(({ kind }) => (HELD[kind] ? `${letter} has ${HELD[kind]}` : [])).slice(0, 1)).join(", ");
         return cut.length > 0 ? ["cut", "Link cut", cut.join(" and ")]
             : clients.some(({ container }) => container.disposed) ? ["cut", "Closed", "reload the page"]
             : clients.some(({ container }) => container.connectionState !== "connected") ? ["revising", "Connecting", "edits are kept"]

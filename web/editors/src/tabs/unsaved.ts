@@ -30,7 +30,7 @@ export function tellStructures(): void {
 }
 
 if (mount) {
-    const read = () => setUnsaved(STRUCTURES, mount.querySelector('[data-client]:not([data-pending="0"])') !== null);
-    new MutationObserver(read).observe(mount, { subtree: true, attributeFilter: ["data-pending"] });
+    const read = () => setUnsaved(STRUCTURES, mount.querySelector('[data-client]:not([data-pending="0"]), [data-has-returned]') !== null);
+    new MutationObserver(read).observe(mount, { subtree: true, attributeFilter: ["data-pending", "data-has-returned"] });
     read();
 }

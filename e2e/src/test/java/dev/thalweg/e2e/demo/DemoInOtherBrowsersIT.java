@@ -79,8 +79,9 @@ class DemoInOtherBrowsersIT {
         converges(FIRST);
 
         click(FIRST + "[data-control=late]");
-        shows(FIRST + B + "[data-key=upper-reach]", "returned: Another user");
+        shows(FIRST + B + "[data-returned]", "Another user has edited");
         shows(FIRST + B + "[data-key=upper-reach] .row-value", "17");
+        click(FIRST + B + "[data-control=dismiss]");
         converges(FIRST);
     }
 

@@ -64,7 +64,7 @@ class RacesIT {
         new Case("g-set", "a duplicate addition has no effect", "add the same element", "[a-z-]+=found", null),
         new Case("2p-set", "it wins over every addition", "remove against add",
             "stake-13=retired, B: another client’s removal wins", null),
-        new Case("or-set", "a concurrent one keeps the element", "remove against add", "[a-z-]+=out, A: " + BACK, null),
+        new Case("or-set", "a concurrent one keeps the element", "remove against add", "[a-z-]+=afloat, A: " + BACK, null),
         new Case("tree", "the later one goes back to its author", "move one card",
             "((dredge-lock|paint-buoys)=doing|mend-jetty=done|sound-ford=to do); B: Returned: move .* Another user has moved .*", null),
         new Case("matrix", "stays with its row", "shift and write", ".*otter=12, A: row 3, B: row 3; grebe=0, .*", null));

@@ -160,10 +160,13 @@ class ReloadsIT {
         assertThat(steps.first()).isInViewport();
         assertThat(returned.getByText("Dismiss")).isInViewport();
         demo.screenshot("late-" + width);
+        demo.shows(shown -> assertThat(shown.stamp()).endsWith("identical, but returned work waits in B"));
         returned.getByText("Dismiss").click();
         assertThat(returned).isHidden();
+        demo.shows(shown -> assertThat(shown.stamp()).endsWith("identical, nothing pending"));
 
         b.toggleLink();
+        assertThat(demo.root().locator("[data-note='audience']")).hasText("connected: A");
         b.row("upper-reach").act("delete");
         demo.client("a").row("upper-reach").increment();
         demo.shows(shown -> assertThat(shown.log()).anyMatch(line -> line.endsWith("soundings = 18 · A")));

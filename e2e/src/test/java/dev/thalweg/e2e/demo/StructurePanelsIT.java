@@ -424,19 +424,19 @@ class StructurePanelsIT {
     @Tag("slow")
     void orSetKeepsAConcurrentlyAddedElement() {
         demo.pick("or-set");
-        Map<String, String> buoys = Map.of("ford-buoy", "out", "weir-buoy", "out", "quay-buoy", "in");
+        Map<String, String> buoys = Map.of("ford-buoy", "afloat", "weir-buoy", "afloat", "quay-buoy", "taken in");
         demo.converges(buoys);
         demo.race();
         Snapshot raced = demo.convergesWithResult("A and B edited");
         String buoy = said(raced, "A and B edited (\\S+) concurrently");
         assertThat(raced.log()).anyMatch(line -> line.endsWith("remove " + buoy + " · A"))
                 .anyMatch(line -> line.endsWith("add " + buoy + " · B"));
-        assertThat(raced.value("b", buoy)).as("the addition keeps it").isEqualTo("out");
+        assertThat(raced.value("b", buoy)).as("the addition keeps it").isEqualTo("afloat");
         assertThat(raced.rule()).contains("a concurrent one keeps the element");
         absorbed(raced);
         demo.client("a").row(buoy).act("remove");
         demo.client("b").row("quay-buoy").act("add");
-        demo.converges(Map.of(buoy, "in", "quay-buoy", "out"));
+        demo.converges(Map.of(buoy, "taken in", "quay-buoy", "afloat"));
         demo.screenshot("or-set-" + target);
         demo.reset();
         demo.converges(buoys);

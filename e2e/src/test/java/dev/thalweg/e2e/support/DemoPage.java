@@ -100,7 +100,8 @@ public final class DemoPage {
 
     private static void assertConverged(Snapshot shown) {
         assertThat(shown.state()).isEqualTo("converged");
-        assertThat(shown.stamp()).isEqualTo("Converged — replicas identical, nothing pending");
+        assertThat(shown.stamp())
+                .matches("Converged — replicas identical, (nothing pending|but returned work waits in .+)");
         assertThat(shown.digests()).as("digests").hasSize(1).allMatch(digest -> !digest.isEmpty());
         assertThat(shown.clients().values()).allSatisfy(client -> {
             assertThat(client.pending()).isZero();

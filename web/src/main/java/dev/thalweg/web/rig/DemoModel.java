@@ -173,7 +173,22 @@ final class DemoModel {
         }
         log.everyoneHas(everyone);
         DemoStatus status = DemoStatus.of(states, travelling);
+        List<String> authors = withReturnedWork();
+        if (status instanceof DemoStatus.Converged && !authors.isEmpty()) {
+            status = new DemoStatus.WithReturnedWork(authors);
+        }
         return unsavedTabs.isEmpty() ? status : new DemoStatus.WithUnsavedTabs(status, unsavedTabs);
+    }
+
+    /** Returns the names of the clients to which an edit has come back. */
+    List<String> withReturnedWork() {
+        List<String> names = new ArrayList<>();
+        for (Replica replica : replicas) {
+            if (!replica.returned.isEmpty()) {
+                names.add(replica.name());
+            }
+        }
+        return names;
     }
 
     /** Whether a client has pending work that would end with the page. */

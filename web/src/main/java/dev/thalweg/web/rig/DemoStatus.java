@@ -173,6 +173,28 @@ sealed interface DemoStatus {
     }
 
     /**
+     * The replicas have converged, but an edit has come back, and its author has neither repeated nor dismissed it.
+     *
+     * @param clients the names of such authors
+     */
+    record WithReturnedWork(List<String> clients) implements DemoStatus {
+        @Override
+        public String state() {
+            return "converged";
+        }
+
+        @Override
+        public String title() {
+            return "Converged";
+        }
+
+        @Override
+        public String detail() {
+            return "replicas identical, but returned work waits in " + String.join(" and ", clients);
+        }
+    }
+
+    /**
      * Other tabs of the page have work that the service lacks.
      *
      * @param own the status of these replicas
@@ -181,12 +203,12 @@ sealed interface DemoStatus {
     record WithUnsavedTabs(DemoStatus own, String tabs) implements DemoStatus {
         @Override
         public String state() {
-            return own instanceof Converged ? "revising" : own.state();
+            return own.state().equals("converged") ? "revising" : own.state();
         }
 
         @Override
         public String title() {
-            return own instanceof Converged ? "Not saved" : own.title();
+            return own.state().equals("converged") ? "Not saved" : own.title();
         }
 
         @Override

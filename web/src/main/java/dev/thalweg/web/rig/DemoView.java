@@ -100,7 +100,7 @@ final class DemoView {
         DemoStatus now = model.status();
         root.attr("data-state", now.state()).attr("data-sequence-number", model.log().latest())
                 .flag("data-loopback", model.demoService() instanceof LoopbackDemoService)
-                .flag("data-at-risk", model.atRisk());
+                .flag("data-at-risk", model.atRisk()).flag("data-has-returned", !model.withReturnedWork().isEmpty());
         picker.show();
         rule.text(model.panel().rule());
         strip.show();

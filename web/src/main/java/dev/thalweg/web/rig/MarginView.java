@@ -34,7 +34,9 @@ final class MarginView {
         List<String> others = model.others();
         StringBuilder names = new StringBuilder("connected: ");
         for (Replica replica : model.replicas()) {
-            names.append(replica.name()).append(' ');
+            if (replica.reach() == DemoStatus.Reach.CONNECTED) {
+                names.append(replica.name()).append(' ');
+            }
         }
         for (String other : others) {
             names.append("+ ").append(other).append(' ');
