@@ -243,7 +243,7 @@ class DocumentationSiteIT {
         demo.page().locator(".VPNavBarMenu").getByText("Demo").click();
         PlaywrightAssertions.assertThat(demo.page().locator(".hero")).isVisible();
 
-        Map.of("Tutorial", "tutorial.html", "Project board", "sample-board.html", "All samples", "samples.html")
+        Map.of("Tutorial", "tutorial.html", "Board sample", "sample-board.html", "All samples", "samples.html")
                 .forEach((link, target) -> {
                     demo.page().navigate(browser.server().address("/?loopback"));
                     demo.page().locator(".hero").getByText(link).click();
