@@ -400,8 +400,9 @@ class LogoutsTest {
 
     @Test
     void aLogoutAfterRememberMeHasReplacedASessionEndsTheTokensOfTheLostOnes() throws Exception {
-        Device laptop = new Device(shop).logIn();
-        Device phone = new Device(shop).logIn();
+        // A revocation of a whole user can also reach the tokens of the next test.
+        Device laptop = new Device(shop).logIn("emil");
+        Device phone = new Device(shop).logIn("emil");
         List<String> tokens = new ArrayList<>();
         for (int restarts = 0; restarts < 2; restarts++) {
             tokens.add(laptop.token());
