@@ -41,6 +41,8 @@ class ConsoleDocumentsIT extends ConsoleFixture {
     private static void compareWithCurrentState(Page page) {
         page.getByLabel("To", new Page.GetByLabelOptions().setExact(true)).selectOption("now");
         click(page, "Compare");
+        // The view begins with another comparison, which can have as many rows.
+        assertThat(page.locator(".submit[aria-disabled]")).hasCount(0);
     }
 
     @Test
