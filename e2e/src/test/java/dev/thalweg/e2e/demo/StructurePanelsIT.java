@@ -424,7 +424,7 @@ class StructurePanelsIT {
     @Tag("slow")
     void orSetKeepsAConcurrentlyAddedElement() {
         demo.pick("or-set");
-        Map<String, String> buoys = Map.of("ford-buoy", "afloat", "weir-buoy", "afloat", "quay-buoy", "taken in");
+        Map<String, String> buoys = Map.of("ford-buoy", "afloat", "weir-buoy", "afloat", "quay-buoy", "ashore");
         demo.converges(buoys);
         demo.race();
         Snapshot raced = demo.convergesWithResult("A and B edited");
@@ -436,7 +436,7 @@ class StructurePanelsIT {
         absorbed(raced);
         demo.client("a").row(buoy).act("remove");
         demo.client("b").row("quay-buoy").act("add");
-        demo.converges(Map.of(buoy, "taken in", "quay-buoy", "afloat"));
+        demo.converges(Map.of(buoy, "ashore", "quay-buoy", "afloat"));
         demo.screenshot("or-set-" + target);
         demo.reset();
         demo.converges(buoys);

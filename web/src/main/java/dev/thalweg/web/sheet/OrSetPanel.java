@@ -47,7 +47,7 @@ final class OrSetPanel implements Panel<SharedOrSet> {
         List<Row> rows = new ArrayList<>();
         for (String buoy : BUOYS) {
             boolean out = set.contains(buoy);
-            rows.add(new Row(buoy, out ? "afloat" : "taken in", "", set.pending(buoy),
+            rows.add(new Row(buoy, out ? "afloat" : "ashore", "", set.pending(buoy),
                     out ? Row.Look.WORD : Row.Look.GONE, "",
                     List.of(new RowButton(Action.ADD, "add", "Put out " + buoy, true),
                             new RowButton(Action.REMOVE, "remove", "Take in " + buoy, out))));

@@ -263,7 +263,7 @@ final class UserRoutes {
                 .put("role", member.role().label()).build();
     }
 
-    /* Returns what an invitation grants, to whoever has its secret. */
+    /* Returns what an invitation grants, to any caller that has its secret. */
     private Response invitation(Request request) throws AccountException, ProtocolException, SQLException {
         Invitation invitation = store.invitation(Secrets.hash(request.json().string("invitation")), clock.getAsLong());
         AccountStore.Tenant tenant = invitation == null ? null : store.tenant(invitation.tenantId());
