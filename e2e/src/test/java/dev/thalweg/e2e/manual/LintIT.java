@@ -41,6 +41,15 @@ class LintIT {
     }
 
     @Test
+    void checksTheFormatOfTypeScriptThatIsNeitherExemptNorGenerated() throws IOException {
+        String unformatted = "export const one=1\n";
+        write("samples/module/src/poll.ts", unformatted);
+        write("web/schema.ts", "// Generated from a DocumentType.\n" + unformatted);
+        write("web/new.ts", unformatted);
+        assertThat(lint(1)).contains("web/new.ts: is not formatted").doesNotContain("poll.ts", "schema.ts");
+    }
+
+    @Test
     void checksTypesStrictly() throws IOException {
         write("web/new.ts", "export const name: string = null;\n");
         assertThat(lint(1)).contains("web/new.ts(1,14): error TS2322");
