@@ -24,8 +24,14 @@ export interface Host {
      * Sets and deletes keys atomically and durably if `key` has `stamp`. An empty key means no condition, and an empty
      * stamp that the key does not exist.
      */
-    commit(key: string, stamp: string, keys: string[], values: Int8Array[], deletions: string[],
-        committed: (done: boolean, error: string | null) => void): void;
+    commit(
+        key: string,
+        stamp: string,
+        keys: string[],
+        values: Int8Array[],
+        deletions: string[],
+        committed: (done: boolean, error: string | null) => void,
+    ): void;
 }
 
 /** An accepted WebSocket. Its methods do not throw. */

@@ -2,8 +2,18 @@
 import type { TextDocument } from "./thalweg-local.js";
 
 export {
-    CollaborativeText, Editable, InsecureTokenProvider, List, Session, SignedReplica, SignedText, SigningKey, Table, Tables,
-    TextDocument, TextUndo,
+    CollaborativeText,
+    Editable,
+    InsecureTokenProvider,
+    List,
+    Session,
+    SignedReplica,
+    SignedText,
+    SigningKey,
+    Table,
+    Tables,
+    TextDocument,
+    TextUndo,
 } from "./thalweg-local.js";
 
 /** A reliable, ordered connection to another peer. Its methods do not throw, and call none of its listeners. */
@@ -28,7 +38,13 @@ export interface Channels {
 }
 
 export const Peers: {
-    open<Opened>(kind: string, name: string, options: object, openFile: () => Promise<never>, channels: Channels): Promise<Opened>;
+    open<Opened>(
+        kind: string,
+        name: string,
+        options: object,
+        openFile: () => Promise<never>,
+        channels: Channels,
+    ): Promise<Opened>;
 };
 
 export const DocumentFunctions: {

@@ -42,5 +42,9 @@ export interface DuplicateResult {
  *
  * @param id of the original, or its URL; the copy is made at the same service
  */
-export function duplicate<S extends ContainerSchema>(client: ThalwegClient, id: string, schema: S,
-    options?: DuplicateOptions<S>): Promise<DuplicateResult>;
+export function duplicate<S extends ContainerSchema>(
+    client: ThalwegClient,
+    id: string,
+    schema: S,
+    options?: DuplicateOptions<S>,
+): Promise<DuplicateResult>;

@@ -20,8 +20,17 @@ export type SignedItem = { readonly [member: string]: JsonValue };
 export interface Alert {
     /** After `notVerified` and `bufferFull`, the entry can be delivered again. */
     readonly check:
-        | "otherDocument" | "tooLarge" | "hashMismatch" | "refusedBefore" | "invalidSignature" | "notVerified"
-        | "equivocation" | "brokenChain" | "refusedCause" | "bufferFull" | "badContent";
+        | "otherDocument"
+        | "tooLarge"
+        | "hashMismatch"
+        | "refusedBefore"
+        | "invalidSignature"
+        | "notVerified"
+        | "equivocation"
+        | "brokenChain"
+        | "refusedCause"
+        | "bufferFull"
+        | "badContent";
     /** The public key that the entry names. Anyone can name any key in an entry whose signature was not accepted. */
     readonly author: string;
     /** The id of the entry. */
@@ -113,7 +122,11 @@ export interface SignedOptions extends TextOptions {
 export function openSignedTables<Rows extends { [Name in keyof Rows]: object } = Record<string, Row>>(
     name: string,
     options: SignedOptions,
-): Promise<{ readonly tables: Tables<Rows>; readonly replica: SignedReplica<Tables<Rows>>; readonly session: Session<TableChange> }>;
+): Promise<{
+    readonly tables: Tables<Rows>;
+    readonly replica: SignedReplica<Tables<Rows>>;
+    readonly session: Session<TableChange>;
+}>;
 
 /**
  * Like `openText`, for a signed text. The presence of the session is not signed.

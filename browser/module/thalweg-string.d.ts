@@ -116,7 +116,11 @@ export class IntervalCollection {
     intervals(): SequenceInterval[];
     getIntervalById(id: string): SequenceInterval | undefined;
     /** Adds an interval. Its id is generated, unless `props` has it as `intervalId`. */
-    add(interval: { readonly start: SequencePlace; readonly end: SequencePlace; readonly props?: PropertySet }): SequenceInterval;
+    add(interval: {
+        readonly start: SequencePlace;
+        readonly end: SequencePlace;
+        readonly props?: PropertySet;
+    }): SequenceInterval;
     /**
      * Moves an interval, sets properties of it, or both.
      *

@@ -19,7 +19,10 @@ export class SchemaFactory {
     optional<const T extends AllowedTypes>(types: T, options?: FieldOptions): FieldSchema<"optional", T>;
     /** Returns a class. Extend it to add methods; a subclass must not have a constructor of its own. */
     object<const N extends string | number, const F extends { readonly [property: string]: ImplicitFieldSchema }>(
-        name: N, fields: F, options?: ObjectOptions): ObjectSchema<N, F>;
+        name: N,
+        fields: F,
+        options?: ObjectOptions,
+    ): ObjectSchema<N, F>;
     /**
      * Returns the array type that is named after its element types. A later release can add types: a document that is
      * upgraded keeps the previous name. The same holds for maps.
@@ -39,7 +42,11 @@ export class SchemaFactory {
      */
     requiredRecursive<const T>(types: T, options?: FieldOptions): FieldSchema<"required", T>;
     optionalRecursive<const T>(types: T, options?: FieldOptions): FieldSchema<"optional", T>;
-    objectRecursive<const N extends string | number, const F>(name: N, fields: F, options?: ObjectOptions): ObjectSchema<N, F>;
+    objectRecursive<const N extends string | number, const F>(
+        name: N,
+        fields: F,
+        options?: ObjectOptions,
+    ): ObjectSchema<N, F>;
     arrayRecursive<const N extends string | number, const T>(name: N, types: T): ArraySchema<N, T>;
     mapRecursive<const N extends string | number, const T>(name: N, types: T): MapSchema<N, T>;
 }
@@ -109,23 +116,37 @@ export type NodeFromSchema<S> = ValueOf<TypesOf<S>> | (S extends { kind: "option
  * What can be put into a field of these types: a node that was made with `new`, or a plain object, array or `Map` that fits exactly one of
  * the types. It is checked against the stored schema when it is inserted. A failure has the code `argument`.
  */
-export type InsertableContent<S> = ValueOf<TypesOf<S>> | ContentOf<TypesOf<S>> | (S extends Omissible ? undefined : never);
+export type InsertableContent<S> =
+    | ValueOf<TypesOf<S>>
+    | ContentOf<TypesOf<S>>
+    | (S extends Omissible ? undefined : never);
 
 // With `infer` in place of indexed access, TypeScript compares recursive types without end.
 type TypesOf<S> = Listed<S extends { readonly allowedTypes: unknown } ? S["allowedTypes"] : S>;
 type Listed<T> = T extends readonly unknown[] ? Evaluated<T[number]> : T;
 type Evaluated<E> = E extends () => infer S ? S : E;
-type ValueOf<S> = S extends { readonly [leafValue]: unknown } ? S[typeof leafValue]
-    : S extends { readonly prototype: unknown } ? S["prototype"] : never;
+type ValueOf<S> = S extends { readonly [leafValue]: unknown }
+    ? S[typeof leafValue]
+    : S extends { readonly prototype: unknown }
+      ? S["prototype"]
+      : never;
 type ContentOf<S> = S extends { readonly [plainContent]: unknown } ? S[typeof plainContent] : never;
 type Omissible = { readonly kind: "optional" | "identifier" };
-type ObjectFields<F> = { -readonly [P in keyof F as F[P] extends { kind: "identifier" } ? never : P]: NodeFromSchema<F[P]> }
-    & { readonly [P in keyof F as F[P] extends { kind: "identifier" } ? P : never]: string };
-type ObjectContent<F> = { readonly [P in keyof F as F[P] extends Omissible ? never : P]: InsertableContent<F[P]> }
-    & { readonly [P in keyof F as F[P] extends Omissible ? P : never]?: InsertableContent<F[P]> };
-interface ArrayContent<T> { [Symbol.iterator](): Iterator<InsertableContent<T>> }
-interface MapEntries<T> { [Symbol.iterator](): Iterator<readonly [string, InsertableContent<T>]> }
-interface MapRecord<T> { readonly [key: string]: InsertableContent<T> }
+type ObjectFields<F> = {
+    -readonly [P in keyof F as F[P] extends { kind: "identifier" } ? never : P]: NodeFromSchema<F[P]>;
+} & { readonly [P in keyof F as F[P] extends { kind: "identifier" } ? P : never]: string };
+type ObjectContent<F> = { readonly [P in keyof F as F[P] extends Omissible ? never : P]: InsertableContent<F[P]> } & {
+    readonly [P in keyof F as F[P] extends Omissible ? P : never]?: InsertableContent<F[P]>;
+};
+interface ArrayContent<T> {
+    [Symbol.iterator](): Iterator<InsertableContent<T>>;
+}
+interface MapEntries<T> {
+    [Symbol.iterator](): Iterator<readonly [string, InsertableContent<T>]>;
+}
+interface MapRecord<T> {
+    readonly [key: string]: InsertableContent<T>;
+}
 
 // --------------------------------------------------------------------------------------------------------- nodes
 
@@ -160,7 +181,8 @@ export interface TreeArrayNode<T = AllowedTypes, N = unknown> extends TreeNode<N
 type AnyArrayNode = TreeNode & { readonly length: number };
 
 /** Reads like a map, in the order of its keys. */
-export interface TreeMapNode<T = AllowedTypes, N = unknown> extends TreeNode<N>, ReadonlyMap<string, NodeFromSchema<T>> {
+export interface TreeMapNode<T = AllowedTypes, N = unknown>
+    extends TreeNode<N>, ReadonlyMap<string, NodeFromSchema<T>> {
     /** @param value undefined deletes the entry */
     set(key: string, value: InsertableContent<T> | undefined): this;
     delete(key: string): void;
@@ -181,8 +203,11 @@ export interface TransactionConstraint {
 
 export interface RunTransaction {
     <T extends TreeNode, R>(node: T, transaction: (node: T) => R, preconditions?: readonly TransactionConstraint[]): R;
-    <V, R>(view: { readonly root: V; upgradeSchema(): void }, transaction: (root: V) => R,
-        preconditions?: readonly TransactionConstraint[]): R;
+    <V, R>(
+        view: { readonly root: V; upgradeSchema(): void },
+        transaction: (root: V) => R,
+        preconditions?: readonly TransactionConstraint[],
+    ): R;
     /** A transaction that returns this is reverted, as is one that throws. */
     readonly rollback: symbol;
 }
@@ -194,7 +219,11 @@ export class Tree {
      *
      * @returns a function that removes the listener
      */
-    static on<E extends keyof TreeChangeEvents>(node: TreeNode, event: E, listener: (event: TreeChangeEvents[E]) => void): () => void;
+    static on<E extends keyof TreeChangeEvents>(
+        node: TreeNode,
+        event: E,
+        listener: (event: TreeChangeEvents[E]) => void,
+    ): () => void;
     static is<const T extends AllowedTypes>(value: unknown, schema: T): value is NodeFromSchema<T>;
     static schema(value: TreeNode | Handle | string | number | boolean | null): TreeNodeSchema;
     /** Returns undefined for the root and for the top of a removed or new subtree. */
@@ -209,7 +238,11 @@ export class Tree {
      *
      * @param schema the classes that the result may have
      */
-    static find<const T extends AllowedTypes>(node: TreeNode, identifier: string, schema: T): NodeFromSchema<T> | undefined;
+    static find<const T extends AllowedTypes>(
+        node: TreeNode,
+        identifier: string,
+        schema: T,
+    ): NodeFromSchema<T> | undefined;
     static find(node: TreeNode, identifier: string): TreeNode | undefined;
     /** Removes a node from its array, its map or its optional field, wherever it is now. Throws if it is not in the document. */
     static remove(node: TreeNode): void;

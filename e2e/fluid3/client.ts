@@ -24,7 +24,9 @@ class Root extends DataObject {
 
 const roots = new DataObjectFactory({ type: "rootDO", ctor: Root });
 const fluidExport = new (class extends BaseContainerRuntimeFactory {
-    protected override async containerInitializingFirstTime(runtime: Parameters<typeof roots.createRootInstance>[1]): Promise<void> {
+    protected override async containerInitializingFirstTime(
+        runtime: Parameters<typeof roots.createRootInstance>[1],
+    ): Promise<void> {
         await (await runtime.createDataStore(roots.type)).trySetAlias("rootDOId");
     }
 })({
@@ -35,20 +37,40 @@ const fluidExport = new (class extends BaseContainerRuntimeFactory {
 
 async function token(tenantId: string, documentId = "") {
     const iat = Math.floor(Date.now() / 1000);
-    const claims = { tenantId, documentId, scopes: ["doc:read", "doc:write", "summary:write"], user: { id: "Ada" }, iat, exp: iat + 3600,
-        ver: "1.0", jti: randomUUID() };
-    const signed = [{ alg: "HS256", typ: "JWT" }, claims].map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
+    const claims = {
+        tenantId,
+        documentId,
+        scopes: ["doc:read", "doc:write", "summary:write"],
+        user: { id: "Ada" },
+        iat,
+        exp: iat + 3600,
+        ver: "1.0",
+        jti: randomUUID(),
+    };
+    const signed = [{ alg: "HS256", typ: "JWT" }, claims]
+        .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
+        .join(".");
     return { jwt: `${signed}.${createHmac("sha256", tenantKey).update(signed).digest("base64url")}` };
 }
 
 const codeDetails = { package: "no-dynamic-package", config: {} };
 const properties = {
     codeLoader: { load: async () => ({ module: { fluidExport }, details: codeDetails }) },
-    documentServiceFactory: new RouterliciousDocumentServiceFactory({ fetchOrdererToken: token, fetchStorageToken: token }),
+    documentServiceFactory: new RouterliciousDocumentServiceFactory({
+        fetchOrdererToken: token,
+        fetchStorageToken: token,
+    }),
     urlResolver: {
         resolve: async ({ url: id }: { url: string }) => ({
-            type: "fluid" as const, id, url: `${url}/${tenant}/${id}`, tokens: {},
-            endpoints: { ordererUrl: url, deltaStorageUrl: `${url}/deltas/${tenant}/${id}`, storageUrl: `${url}/repos/${tenant}` },
+            type: "fluid" as const,
+            id,
+            url: `${url}/${tenant}/${id}`,
+            tokens: {},
+            endpoints: {
+                ordererUrl: url,
+                deltaStorageUrl: `${url}/deltas/${tenant}/${id}`,
+                storageUrl: `${url}/repos/${tenant}`,
+            },
         }),
         getAbsoluteUrl: async () => url,
     },
@@ -64,7 +86,13 @@ if (!existing) {
 container.on("closed", (error) => {
     throw new Error("The container has closed", { cause: error });
 });
-const print = () => console.log(`map ${[...map].map((entry) => entry.join("=")).sort().join(" ")}`);
+const print = () =>
+    console.log(
+        `map ${[...map]
+            .map((entry) => entry.join("="))
+            .sort()
+            .join(" ")}`,
+    );
 map.on("valueChanged", print);
 console.log(`document ${container.resolvedUrl!.id}`);
 print();

@@ -1,6 +1,15 @@
 // Compiled by ModuleDocumentsIT with strict checks, and never run.
-import { SchemaFactory, type SharedTree, Tree, TreeStatus, TreeViewConfiguration, type Handle, type NodeFromSchema,
-    type Container, type TreeView } from "../../web/target/module/thalweg-full.js";
+import {
+    SchemaFactory,
+    type SharedTree,
+    Tree,
+    TreeStatus,
+    TreeViewConfiguration,
+    type Handle,
+    type NodeFromSchema,
+    type Container,
+    type TreeView,
+} from "../../web/target/module/thalweg-full.js";
 
 type Same<A, B> = (<T>() => T extends A ? 1 : 2) extends <T>() => T extends B ? 1 : 2 ? true : false;
 declare function is<A>(): <B>(value: B, ...proof: Same<A, B> extends true ? [] : [never]) => void;
@@ -14,7 +23,9 @@ class Note extends sf.object("Note", {
     file: sf.optional(sf.handle, { key: "f" }),
     tags: sf.array(sf.string),
 }) {
-    shout(): string { return this.text.toUpperCase(); }
+    shout(): string {
+        return this.text.toUpperCase();
+    }
 }
 class Items extends sf.arrayRecursive("Items", [() => Group, Note]) {}
 class Group extends sf.object("Group", { name: sf.string, items: Items }) {}
@@ -61,6 +72,8 @@ Tree.on(items, "nodeChanged", (event) => event.changedProperties?.has("text"));
 // @ts-expect-error There is no such event.
 Tree.on(items, "changed", () => {});
 const optional = sf.optional([Note, sf.string]);
-is<NodeFromSchema<typeof optional>>()(plan.initialObjects.tree.viewWith(new TreeViewConfiguration({ schema: optional })).root);
+is<NodeFromSchema<typeof optional>>()(
+    plan.initialObjects.tree.viewWith(new TreeViewConfiguration({ schema: optional })).root,
+);
 is<Note | string>()(plan.initialObjects.tree.viewWith(new TreeViewConfiguration({ schema: [Note, sf.string] })).root);
 plan.initialObjects.tree.view().root.anything.push({ at: "all" });

@@ -1,11 +1,26 @@
 // Types that the hooks infer. The compiler reports each "@ts-expect-error" that is followed by a correct line.
 import {
-    Codec, SchemaFactory, SharedCounter, SharedMap, SharedString, SharedTree, TreeViewConfiguration, type ThalwegClient,
+    Codec,
+    SchemaFactory,
+    SharedCounter,
+    SharedMap,
+    SharedString,
+    SharedTree,
+    TreeViewConfiguration,
+    type ThalwegClient,
     type TokenProvider,
 } from "thalweg/full";
 import type { openList, openTables } from "thalweg/local";
 import {
-    ClientSuspense, ThalwegProvider, useDocument, usePresence, useStatus, useStructure, useText, useTree, useValue,
+    ClientSuspense,
+    ThalwegProvider,
+    useDocument,
+    usePresence,
+    useStatus,
+    useStructure,
+    useText,
+    useTree,
+    useValue,
 } from "thalweg/react";
 
 const sf = new SchemaFactory("types");
@@ -34,11 +49,23 @@ export function Board({ tokenProvider }: { tokenProvider: TokenProvider }) {
     setMine({ card: 1 });
     // @ts-expect-error: no session
     useStatus(minutes.text);
-    return <p>{count} {keys} {notes?.getText()} {canUndo} {others[0].value.card} {text} {useStatus(board).dirty} {useStatus(minutes).dirty}</p>;
+    return (
+        <p>
+            {count} {keys} {notes?.getText()} {canUndo} {others[0].value.card} {text} {useStatus(board).dirty}{" "}
+            {useStatus(minutes).dirty}
+        </p>
+    );
 }
 
-export function Rows(props: { game: Awaited<ReturnType<typeof openTables>>; best: Awaited<ReturnType<typeof openList>> }) {
+export function Rows(props: {
+    game: Awaited<ReturnType<typeof openTables>>;
+    best: Awaited<ReturnType<typeof openList>>;
+}) {
     return [useStatus(props.game).dirty, useStatus(props.best).dirty, useValue(props.best.list, (list) => list.length)];
 }
 
-export const page = (client: ThalwegClient) => <ThalwegProvider client={client}><ClientSuspense fallback="…" /></ThalwegProvider>;
+export const page = (client: ThalwegClient) => (
+    <ThalwegProvider client={client}>
+        <ClientSuspense fallback="…" />
+    </ThalwegProvider>
+);

@@ -20,7 +20,9 @@ const isCode = (file: string) => /\.(js|wasm|css)$/.test(file);
 /** Returns the Brotli files of the last build by the hashes of their contents. Compressing them takes most of the time. */
 function lastCompressed(): Map<string, Uint8Array> {
     const found = new Map<string, Uint8Array>();
-    for (const file of readdirSync(output, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".br"))) {
+    for (const file of readdirSync(output, { recursive: true, encoding: "utf8" }).filter((name) =>
+        name.endsWith(".br"),
+    )) {
         const bytes = readFileSync(join(output, file));
         try {
             found.set(hashOf(brotliDecompressSync(bytes)), bytes);
@@ -39,22 +41,45 @@ for (const file of sources.programs) {
 CLIENTS.forEach((file) => prepend(modules, file, COMPILE_HINT));
 
 // Snapshots with one version differ, so the folder is named after its content.
-const folder = hashOf([...modules.keys()].filter(isCode).sort().map((file) => `${hashOf(modules.get(file)!)} ${file}\n`).join("")).slice(0, 16);
+const folder = hashOf(
+    [...modules.keys()]
+        .filter(isCode)
+        .sort()
+        .map((file) => `${hashOf(modules.get(file)!)} ${file}\n`)
+        .join(""),
+).slice(0, 16);
 const names = [...imports.keys()].sort();
 const define = {
     THALWEG_FOLDER: JSON.stringify(folder),
-    THALWEG_MODULES: JSON.stringify(names.map((file) => [file, ...new Set(imports.get(file)!.map((next) => names.indexOf(next)))])),
+    THALWEG_MODULES: JSON.stringify(
+        names.map((file) => [file, ...new Set(imports.get(file)!.map((next) => names.indexOf(next)))]),
+    ),
     THALWEG_SUBPATHS: JSON.stringify(Object.fromEntries(sources.subpaths)),
 };
 
 async function classicScript(entry: string, options: BuildOptions): Promise<Uint8Array> {
-    const { outputFiles } = await build({ ...options, entryPoints: [entry], define, tsconfigRaw: {}, bundle: true, minify: true, format: "iife", write: false });
+    const { outputFiles } = await build({
+        ...options,
+        entryPoints: [entry],
+        define,
+        tsconfigRaw: {},
+        bundle: true,
+        minify: true,
+        format: "iife",
+        write: false,
+    });
     return outputFiles[0].contents;
 }
 
 const files = new Map<string, Uint8Array>([
     // A browser that is too old for the modules must still run this script, which tells its user so.
-    ["document.js", await classicScript(join(source, "document/loader.js"), { target: "es2018", supported: { "dynamic-import": true } })],
+    [
+        "document.js",
+        await classicScript(join(source, "document/loader.js"), {
+            target: "es2018",
+            supported: { "dynamic-import": true },
+        }),
+    ],
     ["importmap.js", await classicScript("importmap.ts", { target: "es2022" })],
     ["elements.css", sources.read("elements/elements.css")],
     ["LICENSE", sources.read("LICENSE")],
@@ -64,10 +89,14 @@ const files = new Map<string, Uint8Array>([
 ]);
 
 const known = lastCompressed();
-await Promise.all([...files].filter(([file]) => isCode(file)).map(async ([file, bytes]) => {
-    files.set(`${file}.gz`, await promisify(gzip)(bytes, { level: 9 }));
-    files.set(`${file}.br`, known.get(hashOf(bytes)) ?? await promisify(brotliCompress)(bytes));
-}));
+await Promise.all(
+    [...files]
+        .filter(([file]) => isCode(file))
+        .map(async ([file, bytes]) => {
+            files.set(`${file}.gz`, await promisify(gzip)(bytes, { level: 9 }));
+            files.set(`${file}.br`, known.get(hashOf(bytes)) ?? (await promisify(brotliCompress)(bytes)));
+        }),
+);
 rmSync(output, { recursive: true });
 for (const [file, bytes] of files) {
     mkdirSync(dirname(join(output, file)), { recursive: true });

@@ -14,7 +14,13 @@ const { src, nonce, dataset } = script;
 const urlOf = (file: string) => new URL(`${THALWEG_FOLDER}/${file}`, src).href;
 const own = Object.entries(THALWEG_SUBPATHS).map(([name, file]) => [name, urlOf(file)]);
 const imports: Record<string, string> = { ...Object.fromEntries(own), ...JSON.parse(dataset.imports ?? "{}") };
-script.after(Object.assign(document.createElement("script"), { type: "importmap", nonce, textContent: JSON.stringify({ imports }) }));
+script.after(
+    Object.assign(document.createElement("script"), {
+        type: "importmap",
+        nonce,
+        textContent: JSON.stringify({ imports }),
+    }),
+);
 
 // Without these links, a browser needs a round trip for each level of imports.
 const linked = new Set<Module>();
@@ -23,16 +29,22 @@ function link(module: Module | undefined): void {
     if (!module || linked.has(module)) return;
     linked.add(module);
     const [file, ...indexes] = module;
-    document.head.append(Object.assign(document.createElement("link"), { rel: "modulepreload", nonce, href: urlOf(file) }));
+    document.head.append(
+        Object.assign(document.createElement("link"), { rel: "modulepreload", nonce, href: urlOf(file) }),
+    );
     indexes.forEach((index) => link(THALWEG_MODULES[index]));
 }
 
 const preload = (name: string) => link(THALWEG_MODULES.find(([file]) => urlOf(file) === imports[name]));
 dataset.preload?.split(/\s+/).forEach(preload);
-document.addEventListener("readystatechange", () => {
-    for (const { text } of document.querySelectorAll<HTMLScriptElement>("script[type=module]")) {
-        for (const [, name] of text.matchAll(/\b(?:from|import)\s*["'](thalweg[^"']*)/g)) preload(name);
-    }
-}, { once: true });
+document.addEventListener(
+    "readystatechange",
+    () => {
+        for (const { text } of document.querySelectorAll<HTMLScriptElement>("script[type=module]")) {
+            for (const [, name] of text.matchAll(/\b(?:from|import)\s*["'](thalweg[^"']*)/g)) preload(name);
+        }
+    },
+    { once: true },
+);
 
 export type {};

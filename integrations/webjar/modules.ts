@@ -4,8 +4,15 @@ import { join, posix, relative } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { isProgram, type Sources } from "./sources.ts";
 
-const [BACKEND, COMMENTS, EDITOR, ELEMENTS, FORMS, INBOX, SUGGESTIONS] =
-    ["backend", "comments", "editor", "elements", "forms", "inbox", "suggestions"].map((name) => `${name}/index.js`);
+const [BACKEND, COMMENTS, EDITOR, ELEMENTS, FORMS, INBOX, SUGGESTIONS] = [
+    "backend",
+    "comments",
+    "editor",
+    "elements",
+    "forms",
+    "inbox",
+    "suggestions",
+].map((name) => `${name}/index.js`);
 /** What `thalweg-document` runs. It is no subpath of the package. */
 const DOCUMENT = "document/element.js";
 
@@ -20,8 +27,11 @@ export const COMPILE_HINT = "//# allFunctionsCalledOnLoad\n";
 const GROUPS: readonly ((usedBy: (...entries: string[]) => boolean) => boolean)[] = [
     // Pages without a document need only this one.
     (usedBy) => usedBy(INBOX) || usedBy(BACKEND),
-    (usedBy) => usedBy(DOCUMENT) || [EDITOR, COMMENTS, SUGGESTIONS].some((other) => usedBy(FORMS, other))
-        || usedBy(EDITOR, COMMENTS) || usedBy(EDITOR, ELEMENTS),
+    (usedBy) =>
+        usedBy(DOCUMENT) ||
+        [EDITOR, COMMENTS, SUGGESTIONS].some((other) => usedBy(FORMS, other)) ||
+        usedBy(EDITOR, COMMENTS) ||
+        usedBy(EDITOR, ELEMENTS),
     (usedBy) => usedBy(EDITOR),
     (usedBy) => usedBy(FORMS, ELEMENTS),
     (usedBy) => usedBy(FORMS),
@@ -46,8 +56,16 @@ export async function bundle(sources: Sources, libraries: string): Promise<Bundl
     // The editor has private copies of the modules that need a library, because other subpaths get theirs from the page.
     const plain = sources.closureOf(...entries.filter((entry) => !sources.needsLibrary(entry)));
     const isPrivate = (file: string) => !plain.has(file);
-    const closures = new Map(entries.map((entry) =>
-        [entry, new Set([...sources.closureOf(entry)].filter((file) => !isProgram(file) && (entry !== EDITOR || !isPrivate(file))))]));
+    const closures = new Map(
+        entries.map((entry) => [
+            entry,
+            new Set(
+                [...sources.closureOf(entry)].filter(
+                    (file) => !isProgram(file) && (entry !== EDITOR || !isPrivate(file)),
+                ),
+            ),
+        ]),
+    );
     const groups = groupsOf(closures);
 
     const plugin: Plugin = {
@@ -64,26 +82,53 @@ export async function bundle(sources: Sources, libraries: string): Promise<Bundl
                 return { path: file, namespace: inEditor && isPrivate(file) ? "editor" : "thalweg" };
             });
             bundler.onLoad({ filter: /^/, namespace: "entry" }, ({ path }) => ({
-                contents: [`export * from "../${path}";`,
-                    ...completed(sources, closures.get(path)!, groups).map((file) => `import "../${file}";`)].join("\n"),
+                contents: [
+                    `export * from "../${path}";`,
+                    ...completed(sources, closures.get(path)!, groups).map((file) => `import "../${file}";`),
+                ].join("\n"),
             }));
             for (const namespace of ["thalweg", "editor"]) {
-                bundler.onLoad({ filter: /^/, namespace }, ({ path }) => ({ contents: sources.read(path), resolveDir: libraries }));
+                bundler.onLoad({ filter: /^/, namespace }, ({ path }) => ({
+                    contents: sources.read(path),
+                    resolveDir: libraries,
+                }));
             }
         },
     };
     const { metafile, outputFiles } = await build({
-        entryPoints: entries.map((entry) => ({ in: entry, out: entry.replace(/\.js$/, "") })), plugins: [plugin],
-        absWorkingDir: libraries, outdir: ".", chunkNames: "chunks/[hash]", tsconfigRaw: {}, preserveSymlinks: true,
-        bundle: true, splitting: true, minify: true, format: "esm", target: "es2022", legalComments: "none",
-        sourcemap: true, metafile: true, write: false,
+        entryPoints: entries.map((entry) => ({ in: entry, out: entry.replace(/\.js$/, "") })),
+        plugins: [plugin],
+        absWorkingDir: libraries,
+        outdir: ".",
+        chunkNames: "chunks/[hash]",
+        tsconfigRaw: {},
+        preserveSymlinks: true,
+        bundle: true,
+        splitting: true,
+        minify: true,
+        format: "esm",
+        target: "es2022",
+        legalComments: "none",
+        sourcemap: true,
+        metafile: true,
+        write: false,
     });
 
     const files = new Map(outputFiles.map(({ path, contents }) => [relative(libraries, path), contents]));
     prepend(files, EDITOR, `${COMPILE_HINT}// Contains Tiptap and ProseMirror; see ../../THIRD-PARTY.txt\n`);
-    const imports = new Map(Object.entries(metafile.outputs).filter(([file]) => file.endsWith(".js")).map(([file, output]) =>
-        [file, output.imports.filter(({ kind, path, external }) => kind === "import-statement" && (!external || path.startsWith(".")))
-            .map(({ path, external }) => external ? posix.join(file, "..", path) : path)]));
+    const imports = new Map(
+        Object.entries(metafile.outputs)
+            .filter(([file]) => file.endsWith(".js"))
+            .map(([file, output]) => [
+                file,
+                output.imports
+                    .filter(
+                        ({ kind, path, external }) =>
+                            kind === "import-statement" && (!external || path.startsWith(".")),
+                    )
+                    .map(({ path, external }) => (external ? posix.join(file, "..", path) : path)),
+            ]),
+    );
     return { files, imports, licences: licencesOf(libraries, Object.keys(metafile.outputs[EDITOR].inputs)) };
 }
 
@@ -92,7 +137,11 @@ function groupsOf(closures: ReadonlyMap<string, ReadonlySet<string>>): string[][
     const groups = GROUPS.map((): string[] => []);
     for (const file of new Set([...closures.values()].flatMap((closure) => [...closure]))) {
         if ([...closures.values()].filter((closure) => closure.has(file)).length > 1) {
-            groups[GROUPS.findIndex((accepts) => accepts((...entries) => entries.every((entry) => closures.get(entry)?.has(file))))]?.push(file);
+            groups[
+                GROUPS.findIndex((accepts) =>
+                    accepts((...entries) => entries.every((entry) => closures.get(entry)?.has(file))),
+                )
+            ]?.push(file);
         }
     }
     return groups;
@@ -112,19 +161,28 @@ export function prepend(files: Map<string, Uint8Array>, file: string, lines: str
     const source = files.get(`${file}.map`);
     if (source) {
         const map = JSON.parse(Buffer.from(source).toString());
-        files.set(`${file}.map`, Buffer.from(JSON.stringify({ ...map, mappings: lines.replace(/.*\n/g, ";") + map.mappings })));
+        files.set(
+            `${file}.map`,
+            Buffer.from(JSON.stringify({ ...map, mappings: lines.replace(/.*\n/g, ";") + map.mappings })),
+        );
     }
 }
 
 function licencesOf(libraries: string, inputs: readonly string[]): string {
-    const packages = new Set(inputs.filter((file) => !/^\w+:/.test(file))
-        .flatMap((file) => /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(join(libraries, file)) ?? []));
-    return [`${EDITOR} contains these packages.\n`, ...[...packages].sort().map((folder) => {
-        const { name, version } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-        const licence = readdirSync(folder).find((file) => /^licen[cs]e/i.test(file));
-        if (!licence) {
-            throw new Error(`${name} has no file with its licence`);
-        }
-        return `== ${name} ${version}\n\n${readFileSync(join(folder, licence), "utf8").trim()}\n`;
-    })].join("\n");
+    const packages = new Set(
+        inputs
+            .filter((file) => !/^\w+:/.test(file))
+            .flatMap((file) => /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(join(libraries, file)) ?? []),
+    );
+    return [
+        `${EDITOR} contains these packages.\n`,
+        ...[...packages].sort().map((folder) => {
+            const { name, version } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+            const licence = readdirSync(folder).find((file) => /^licen[cs]e/i.test(file));
+            if (!licence) {
+                throw new Error(`${name} has no file with its licence`);
+            }
+            return `== ${name} ${version}\n\n${readFileSync(join(folder, licence), "utf8").trim()}\n`;
+        }),
+    ].join("\n");
 }

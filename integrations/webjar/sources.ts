@@ -18,9 +18,14 @@ export class Sources {
     constructor(folder: string) {
         this.folder = folder;
         const subpaths = Object.entries<{ default: string }>(JSON.parse(this.read("package.json").toString()).exports);
-        this.subpaths = new Map(subpaths.filter(([name]) => !/json|css|cloudflare|deno|document/.test(name))
-            .map(([name, { default: file }]) => [`thalweg${name.slice(1)}`, posix.normalize(file)]));
-        this.programs = readdirSync(folder).filter((file) => /\.(js|js\.map|wasm)$/.test(file) && !file.startsWith("hub."));
+        this.subpaths = new Map(
+            subpaths
+                .filter(([name]) => !/json|css|cloudflare|deno|document/.test(name))
+                .map(([name, { default: file }]) => [`thalweg${name.slice(1)}`, posix.normalize(file)]),
+        );
+        this.programs = readdirSync(folder).filter(
+            (file) => /\.(js|js\.map|wasm)$/.test(file) && !file.startsWith("hub."),
+        );
     }
 
     read(file: string): Buffer {
@@ -29,7 +34,9 @@ export class Sources {
 
     /** Returns the files of the package that a module imports statically. */
     importsOf(file: string): string[] {
-        return this.#specifiersOf(file).filter((name) => name.startsWith(".")).map((name) => posix.join(file, "..", name));
+        return this.#specifiersOf(file)
+            .filter((name) => name.startsWith("."))
+            .map((name) => posix.join(file, "..", name));
     }
 
     /** Returns the modules, and all files of the package that they import statically. */
@@ -45,7 +52,8 @@ export class Sources {
     }
 
     #specifiersOf(file: string): string[] {
-        const names = this.#imports.get(file) ?? [...this.read(file).toString().matchAll(IMPORT)].map(([, name]) => name);
+        const names =
+            this.#imports.get(file) ?? [...this.read(file).toString().matchAll(IMPORT)].map(([, name]) => name);
         this.#imports.set(file, names);
         return names;
     }

@@ -11,4 +11,5 @@ const service = await createService({
 Deno.serve({ hostname: "127.0.0.1", port: Number(port) }, (request) =>
     new URL(request.url).pathname === "/"
         ? new Response(page, { headers: { "content-type": "text/html" } })
-        : service.fetch(request));
+        : service.fetch(request),
+);

@@ -5,7 +5,10 @@ import { InsecureTokenProvider, openText } from "thalweg/local";
 
 const status = document.querySelector("[role=status]")!;
 const user = { name: "Guest" };
-const { text, session } = await openText("minutes", { url: location.origin, tokenProvider: new InsecureTokenProvider("12345", user.name) });
+const { text, session } = await openText("minutes", {
+    url: location.origin,
+    tokenProvider: new InsecureTokenProvider("12345", user.name),
+});
 
 const editor = new EditorView({
     parent: document.querySelector("main")!,

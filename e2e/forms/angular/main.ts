@@ -6,5 +6,8 @@ import { provideRouter, RouterOutlet, withHashLocation } from "@angular/router";
 class App {}
 
 // Only the lazy routes import Thalweg, so that it does not count for the budget of the initial files.
-const routes = [{ path: "", loadComponent: () => import("./order") }, { path: "elements", loadComponent: () => import("./elements") }];
+const routes = [
+    { path: "", loadComponent: () => import("./order") },
+    { path: "elements", loadComponent: () => import("./elements") },
+];
 void bootstrapApplication(App, { providers: [provideRouter(routes, withHashLocation())] });

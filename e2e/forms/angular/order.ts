@@ -11,7 +11,10 @@ export class LineRow {
     readonly container = input.required<Container>();
 
     constructor() {
-        injectForm(inject<ElementRef<HTMLElement>>(ElementRef), () => ({ value: this.line(), container: this.container() }));
+        injectForm(inject<ElementRef<HTMLElement>>(ElementRef), () => ({
+            value: this.line(),
+            container: this.container(),
+        }));
     }
 }
 
@@ -56,7 +59,10 @@ export default class OrderForm {
     constructor() {
         const editable = (name: string) => name !== "priority" || !this.urgent();
         // The options are evaluated again whenever the status changes, which must not bind the form again.
-        injectForm(this.form, () => this.status() && this.order() && { value: this.order()!, container: this.container()!, editable });
+        injectForm(
+            this.form,
+            () => this.status() && this.order() && { value: this.order()!, container: this.container()!, editable },
+        );
         effect(() => Object.assign(window, { container: this.container(), order: this.order() }));
     }
 }

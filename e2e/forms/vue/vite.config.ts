@@ -4,5 +4,9 @@ import { defineConfig } from "vite";
 export default defineConfig({
     plugins: [vue({ template: { compilerOptions: { isCustomElement: (tag) => tag.startsWith("thalweg-") } } })],
     base: "./",
-    build: { outDir: "../target/vue", emptyOutDir: true, rolldownOptions: { input: ["index.html", "elements.ts"], output: { entryFileNames: "[name].js" } } },
+    build: {
+        outDir: "../target/vue",
+        emptyOutDir: true,
+        rolldownOptions: { input: ["index.html", "elements.ts"], output: { entryFileNames: "[name].js" } },
+    },
 });

@@ -2,7 +2,13 @@
 
 import * as core from "@angular/core";
 import { computed, effect, ElementRef, inject, input, signal, untracked, type OnInit } from "@angular/core";
-import { DefaultValueAccessor, FormControl, NG_VALUE_ACCESSOR, NgControl, type ControlValueAccessor } from "@angular/forms";
+import {
+    DefaultValueAccessor,
+    FormControl,
+    NG_VALUE_ACCESSOR,
+    NgControl,
+    type ControlValueAccessor,
+} from "@angular/forms";
 import { fieldFor, type FieldState, type SingleField } from "../forms/field/single.js";
 import type { FieldOptions } from "../forms/index.js";
 import { isTyping } from "../forms/model/values.js";
@@ -14,7 +20,8 @@ import { injectOutside, injectStore } from "./store.js";
 function accessorOf(element: HTMLInputElement | HTMLTextAreaElement): ControlValueAccessor {
     return {
         writeValue: (text: string) => element.value === text || (element.value = text),
-        registerOnChange: (changed: (text: string) => void) => element.addEventListener("input", () => changed(element.value)),
+        registerOnChange: (changed: (text: string) => void) =>
+            element.addEventListener("input", () => changed(element.value)),
         registerOnTouched: (touched: () => void) => element.addEventListener("blur", () => touched()),
         setDisabledState: (disabled) => (element.disabled = disabled),
     };
@@ -64,9 +71,12 @@ export class ThalwegField extends NgControl implements OnInit {
         const element = this.#element;
         // Some components, such as the select of Angular Material, set their accessor themselves.
         const own = this.valueAccessor ?? this.#provided.find((each) => !(each instanceof DefaultValueAccessor));
-        const accessor = this.valueAccessor = own ?? this.#provided[0] ?? (isTyping(element) ? accessorOf(element) : null);
+        const accessor = (this.valueAccessor =
+            own ?? this.#provided[0] ?? (isTyping(element) ? accessorOf(element) : null));
         if (!accessor) {
-            throw invalidArgument(`thalwegField needs a text input or a ControlValueAccessor, was ${element.localName}`);
+            throw invalidArgument(
+                `thalwegField needs a text input or a ControlValueAccessor, was ${element.localName}`,
+            );
         }
         this.#isText = !own;
         accessor.registerOnChange((value: unknown) => this.viewToModelUpdate(value));
@@ -84,7 +94,7 @@ export class ThalwegField extends NgControl implements OnInit {
 
     #show(state: FieldState | undefined, shown: { readonly value: unknown } | undefined): void {
         const { control, valueAccessor } = this;
-        const value = this.#isText ? state?.text ?? "" : state?.value ?? null;
+        const value = this.#isText ? (state?.text ?? "") : (state?.value ?? null);
         const disabled = state?.disabled ?? true;
         if (!shown || !same(shown.value, value)) {
             this.#shown.set({ value });
@@ -104,14 +114,41 @@ export class ThalwegField extends NgControl implements OnInit {
 
     // The package is built without Angular's compiler. This is the stable format that it emits for libraries.
     static ɵfac = core.ɵɵngDeclareFactory({
-        minVersion: "12.0.0", version: "19.0.0", ngImport: core, type: ThalwegField, deps: [], target: core.ɵɵFactoryTarget.Directive,
+        minVersion: "12.0.0",
+        version: "19.0.0",
+        ngImport: core,
+        type: ThalwegField,
+        deps: [],
+        target: core.ɵɵFactoryTarget.Directive,
     } as never) as core.ɵɵFactoryDeclaration<ThalwegField, never>;
 
-    static ɵdir: core.ɵɵDirectiveDeclaration<ThalwegField, "[thalwegField]", ["thalwegField"],
-        { "thalwegField": { "alias": "thalwegField"; "required": true; "isSignal": true } }, {}, never, never, true, never> = core.ɵɵngDeclareDirective({
-        minVersion: "17.1.0", version: "19.0.0", ngImport: core, type: ThalwegField, isStandalone: true,
-        selector: "[thalwegField]", exportAs: ["thalwegField"],
-        inputs: { thalwegField: { classPropertyName: "thalwegField", publicName: "thalwegField", isSignal: true, isRequired: true, transformFunction: null } },
+    static ɵdir: core.ɵɵDirectiveDeclaration<
+        ThalwegField,
+        "[thalwegField]",
+        ["thalwegField"],
+        { "thalwegField": { "alias": "thalwegField"; "required": true; "isSignal": true } },
+        {},
+        never,
+        never,
+        true,
+        never
+    > = core.ɵɵngDeclareDirective({
+        minVersion: "17.1.0",
+        version: "19.0.0",
+        ngImport: core,
+        type: ThalwegField,
+        isStandalone: true,
+        selector: "[thalwegField]",
+        exportAs: ["thalwegField"],
+        inputs: {
+            thalwegField: {
+                classPropertyName: "thalwegField",
+                publicName: "thalwegField",
+                isSignal: true,
+                isRequired: true,
+                transformFunction: null,
+            },
+        },
         providers: [{ provide: NgControl, useExisting: core.forwardRef(() => ThalwegField) }],
     } as never);
 }

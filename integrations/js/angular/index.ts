@@ -1,13 +1,35 @@
 // Signals for Angular 19 and later. Call the functions in an injection context, such as the initializer of a field. An argument
 // that can change is a signal or a function. While it is undefined, so is the result.
 
-import { afterRenderEffect, computed, effect, inject, InjectionToken, signal, type Provider, type Signal } from "@angular/core";
+import {
+    afterRenderEffect,
+    computed,
+    effect,
+    inject,
+    InjectionToken,
+    signal,
+    type Provider,
+    type Signal,
+} from "@angular/core";
 import { bindForm, bindInput, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
 import { stableOptions } from "../forms/stable.js";
 import { bindOrDisable } from "../forms/waiting.js";
 import {
-    blobUrlStore, documentStore, presenceStore, statusStore, structureStore, textStore, treeStore,
-    type BlobUrl, type DocumentOptions, type OpeningStore, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
+    blobUrlStore,
+    documentStore,
+    presenceStore,
+    statusStore,
+    structureStore,
+    textStore,
+    treeStore,
+    type BlobUrl,
+    type DocumentOptions,
+    type OpeningStore,
+    type OpenText,
+    type OtherValue,
+    type Status,
+    type Store,
+    type ValueSource,
 } from "../stores/index.js";
 import { OwnPresence } from "../stores/presence.js";
 import { returnedWorkStore } from "../stores/returned.js";
@@ -16,7 +38,15 @@ import { selectionStore, type Equal, type Select } from "../stores/values.js";
 import { provideClient } from "../stores/work.js";
 import type { TextOptions } from "../thalweg-local.js";
 import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
-import type { Container, ContainerSchema, Handle, JsonValue, ReturnedWork, Structure, ThalwegClient } from "../thalweg.js";
+import type {
+    Container,
+    ContainerSchema,
+    Handle,
+    JsonValue,
+    ReturnedWork,
+    Structure,
+    ThalwegClient,
+} from "../thalweg.js";
 import { reportValues, warnOfControls } from "./reactive.js";
 import { injectOutside, injectStore, injectSubscription, toSignal, type MaybeSignal, type Missing } from "./store.js";
 
@@ -59,7 +89,10 @@ export interface OpeningSignals<T> extends DocumentSignals<T> {
     readonly retry: () => void;
 }
 
-function injectOpening<T>(id: MaybeSignal<string | undefined>, storeFor: (id: string) => OpeningStore<T>): OpeningSignals<T> {
+function injectOpening<T>(
+    id: MaybeSignal<string | undefined>,
+    storeFor: (id: string) => OpeningStore<T>,
+): OpeningSignals<T> {
     const [opening, name, outside] = [injectStore(id, storeFor), toSignal(id), injectOutside()];
     const retry = () => {
         const present = name();
@@ -74,20 +107,26 @@ function injectOpening<T>(id: MaybeSignal<string | undefined>, storeFor: (id: st
  * `document` gets the new container.
  */
 export function injectDocument<S extends ContainerSchema>(
-    id: MaybeSignal<string | undefined>, schema: S, options: DocumentOptions<S> = {},
+    id: MaybeSignal<string | undefined>,
+    schema: S,
+    options: DocumentOptions<S> = {},
 ): OpeningSignals<Container<S>> {
     const client = injectClient();
     return injectOpening(id, (each) => documentStore(client, each, schema, options));
 }
 
 /** Like {@link injectDocument}, for a local-first text. It needs no provider. The options are those of `openText`. */
-export function injectText(name: MaybeSignal<string | undefined>, options: Omit<TextOptions, "signal">): OpeningSignals<OpenText> {
+export function injectText(
+    name: MaybeSignal<string | undefined>,
+    options: Omit<TextOptions, "signal">,
+): OpeningSignals<OpenText> {
     return injectOpening(name, (each) => textStore(each, options));
 }
 
 /** Returns the elements of an array node. They change when some are inserted, removed or moved, not when edited. */
 export function injectValue<A extends (TreeNode & readonly unknown[]) | undefined>(
-    array: MaybeSignal<A>): Signal<readonly NonNullable<A>[number][] | Missing<A>>;
+    array: MaybeSignal<A>,
+): Signal<readonly NonNullable<A>[number][] | Missing<A>>;
 /**
  * Returns what a function reads from a source.
  *
@@ -96,25 +135,37 @@ export function injectValue<A extends (TreeNode & readonly unknown[]) | undefine
  * @param equal by default, plain arrays and objects are compared by their contents
  */
 export function injectValue<S extends ValueSource | undefined, T>(
-    source: MaybeSignal<S>, select: (source: NonNullable<S>) => T, equal?: (one: T, other: T) => boolean): Signal<T | Missing<S>>;
-export function injectValue(source: MaybeSignal<ValueSource | undefined>, select?: Select, equal?: Equal): Signal<unknown> {
+    source: MaybeSignal<S>,
+    select: (source: NonNullable<S>) => T,
+    equal?: (one: T, other: T) => boolean,
+): Signal<T | Missing<S>>;
+export function injectValue(
+    source: MaybeSignal<ValueSource | undefined>,
+    select?: Select,
+    equal?: Equal,
+): Signal<unknown> {
     return injectStore(source, (each) => selectionStore(each, select, equal));
 }
 
 /** Returns the root of a tree. A document with an older schema is shown as it is, and upgraded with the first edit. */
 export function injectTree<T extends SharedTree | undefined, S>(
-    tree: MaybeSignal<T>, configuration: TreeViewConfiguration<S>,
+    tree: MaybeSignal<T>,
+    configuration: TreeViewConfiguration<S>,
 ): Signal<NodeFromSchema<S> | Missing<T>> {
     return injectStore(tree, (each) => treeStore(each, configuration));
 }
 
 /** Returns the status of a container, or of the result of `openText`, `openTables` or `openList`. */
-export function injectStatus<D extends Container | LocalFirst | undefined>(document: MaybeSignal<D>): Signal<Status | Missing<D>> {
+export function injectStatus<D extends Container | LocalFirst | undefined>(
+    document: MaybeSignal<D>,
+): Signal<Status | Missing<D>> {
     return injectStore(document, statusStore);
 }
 
 /** Returns the work that was rejected or whose place was deleted, until it is dismissed. It is empty without a container. */
-export function injectReturnedWork<S extends ContainerSchema>(container: MaybeSignal<Container<S> | undefined>): Signal<readonly ReturnedWork<S>[]> {
+export function injectReturnedWork<S extends ContainerSchema>(
+    container: MaybeSignal<Container<S> | undefined>,
+): Signal<readonly ReturnedWork<S>[]> {
     const work = injectStore(container, returnedWorkStore<S>);
     return computed(() => work() ?? []);
 }
@@ -126,7 +177,8 @@ export function injectReturnedWork<S extends ContainerSchema>(container: MaybeSi
  * @typeParam T is not checked at run time: other clients can send any JSON
  */
 export function injectPresence<T = JsonValue>(
-    document: MaybeSignal<Container | undefined>, name: string,
+    document: MaybeSignal<Container | undefined>,
+    name: string,
 ): readonly [others: Signal<readonly OtherValue<T>[]>, setMine: (value: T | undefined) => void] {
     const others = injectStore(document, (each) => presenceStore<T>(each, name));
     const mine = new OwnPresence<T>();
@@ -136,20 +188,26 @@ export function injectPresence<T = JsonValue>(
 
 /** Follows a store for a handle. Maps return a new object for the same handle each time, so only its URL counts. */
 function injectHandle<T>(
-    document: MaybeSignal<Container | undefined>, handle: MaybeSignal<Handle | undefined>,
+    document: MaybeSignal<Container | undefined>,
+    handle: MaybeSignal<Handle | undefined>,
     storeFor: (document: Container, handle: Handle) => Store<T>,
 ): Signal<T | undefined> {
     const [container, given] = [toSignal(document), toSignal(handle)];
     const url = computed(() => given()?.url);
-    return injectStore(() => {
-        const [each, path] = [container(), url()];
-        return each && path !== undefined ? [each, path] as const : undefined;
-    }, ([each, path]) => storeFor(each, { type: "__fluid_handle__", url: path }));
+    return injectStore(
+        () => {
+            const [each, path] = [container(), url()];
+            return each && path !== undefined ? ([each, path] as const) : undefined;
+        },
+        ([each, path]) => storeFor(each, { type: "__fluid_handle__", url: path }),
+    );
 }
 
 /** Returns the data structure of a handle, or undefined if the document has none of this type, such as `SharedString`, there. */
 export function injectStructure<T>(
-    document: MaybeSignal<Container | undefined>, handle: MaybeSignal<Handle | undefined>, type: Structure<T>,
+    document: MaybeSignal<Container | undefined>,
+    handle: MaybeSignal<Handle | undefined>,
+    type: Structure<T>,
 ): Signal<T | undefined> {
     return injectHandle(document, handle, (container, each) => structureStore(container, each, type));
 }
@@ -160,7 +218,9 @@ export function injectStructure<T>(
  * @param type the media type. The default lets browsers show raster images, but not run what another user has uploaded
  */
 export function injectBlobUrl(
-    document: MaybeSignal<Container | undefined>, handle: MaybeSignal<Handle | undefined>, type?: string,
+    document: MaybeSignal<Container | undefined>,
+    handle: MaybeSignal<Handle | undefined>,
+    type?: string,
 ): Signal<BlobUrl> {
     const result = injectHandle(document, handle, (container, each) => blobUrlStore(container, each, type));
     return computed(() => result() ?? {});
@@ -170,16 +230,21 @@ export function injectBlobUrl(
 type View<E> = MaybeSignal<{ readonly nativeElement: E } | undefined>;
 
 function injectBinding<E extends HTMLElement, O extends object>(
-    bind: (element: E, options: O) => FormBinding, element: View<E>, options: MaybeSignal<O | undefined>,
+    bind: (element: E, options: O) => FormBinding,
+    element: View<E>,
+    options: MaybeSignal<O | undefined>,
 ): void {
     const [view, latest, stable] = [toSignal(element), toSignal(options), stableOptions<O>()];
     const given = computed(() => stable(latest()));
     const binding = signal<FormBinding | undefined>(undefined);
-    injectSubscription(computed(() => view() && [view()!.nativeElement, given()] as const), ([target, present]) => {
-        const unbind = bindOrDisable(bind, target, present);
-        binding.set(unbind);
-        return unbind;
-    });
+    injectSubscription(
+        computed(() => view() && ([view()!.nativeElement, given()] as const)),
+        ([target, present]) => {
+            const unbind = bindOrDisable(bind, target, present);
+            binding.set(unbind);
+            return unbind;
+        },
+    );
     // The option `editable` may read signals.
     effect(() => latest() && given() && binding()?.refresh());
 }
@@ -202,7 +267,9 @@ function injectBinding<E extends HTMLElement, O extends object>(
  *     the edits of other users
  */
 export function injectForm(
-    element: View<HTMLElement>, options: MaybeSignal<FormOptions | undefined>, settings: { readonly reactive?: boolean } = {},
+    element: View<HTMLElement>,
+    options: MaybeSignal<FormOptions | undefined>,
+    settings: { readonly reactive?: boolean } = {},
 ): void {
     const view = toSignal(element);
     const root = computed(() => view()?.nativeElement);
@@ -218,6 +285,9 @@ export function injectForm(
 }
 
 /** Binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. Undefined options act as in {@link injectForm}. */
-export function injectInput(element: View<HTMLInputElement | HTMLTextAreaElement>, options: MaybeSignal<InputOptions | undefined>): void {
+export function injectInput(
+    element: View<HTMLInputElement | HTMLTextAreaElement>,
+    options: MaybeSignal<InputOptions | undefined>,
+): void {
     injectBinding(bindInput, element, options);
 }

@@ -9,13 +9,18 @@ import type { Unsubscribe } from "../stores/store.js";
 const roots = new WeakSet<Element>();
 const typedIn = new WeakSet<EventTarget>();
 
-const isReactive = (element: Element | null): boolean => element !== null && (roots.has(element) || isReactive(element.parentElement));
+const isReactive = (element: Element | null): boolean =>
+    element !== null && (roots.has(element) || isReactive(element.parentElement));
 
 const valueOf = (control: Control) => (isChoice(control) ? JSON.stringify(chosenIn([control])) : control.value);
 
 function report(control: Control): void {
     // Angular takes the value of any radio button that sends an event.
-    if (!isUpdating(control) && control.type !== "output" && (control.type !== "radio" || control.matches(":checked"))) {
+    if (
+        !isUpdating(control) &&
+        control.type !== "output" &&
+        (control.type !== "radio" || control.matches(":checked"))
+    ) {
         updating.add(control);
         ["input", "change"].forEach((type) => control.dispatchEvent(new Event(type, { bubbles: true })));
         updating.delete(control);
@@ -49,7 +54,8 @@ function problemOf(control: Control): string | undefined {
     if (control.type === "radio" && !control.hasAttribute("value")) {
         return 'would store "on". Add [attr.value] beside [value]';
     }
-    return isReactive(control) ? undefined
+    return isReactive(control)
+        ? undefined
         : "has a FormControl that misses the edits of other users. Pass { reactive: true } as the third argument of injectForm";
 }
 

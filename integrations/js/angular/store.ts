@@ -37,7 +37,10 @@ export function injectSubscription<S>(source: Signal<S>, start: (source: NonNull
 }
 
 /** Follows the store for the present source. The source is first read after the constructor, so it can be a required input. */
-export function injectStore<S, T>(source: MaybeSignal<S>, storeFor: (source: NonNullable<S>) => Store<T>): Signal<T | Missing<S>> {
+export function injectStore<S, T>(
+    source: MaybeSignal<S>,
+    storeFor: (source: NonNullable<S>) => Store<T>,
+): Signal<T | Missing<S>> {
     const [current, outside] = [toSignal(source), injectOutside()];
     const store = computed(() => {
         const value = current();

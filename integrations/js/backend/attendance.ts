@@ -14,11 +14,14 @@ interface Attendance {
 }
 
 /* document.js has its own copy of this module, and the page must get each event once. */
-const page: Attendance = (globalThis as Record<symbol, Attendance | undefined>)[Symbol.for("thalweg.attendance")] ??= { timeouts: new Map() };
+const page: Attendance = ((globalThis as Record<symbol, Attendance | undefined>)[Symbol.for("thalweg.attendance")] ??= {
+    timeouts: new Map(),
+});
 const { timeouts } = page;
 
-const exceeds = (timeout = Infinity): boolean => Date.now() - page.used! >= timeout
-    && !document.head.querySelector("meta[name=thalweg-session][content=keep-alive]");
+const exceeds = (timeout = Infinity): boolean =>
+    Date.now() - page.used! >= timeout &&
+    !document.head.querySelector("meta[name=thalweg-session][content=keep-alive]");
 
 const isUnattended = (): boolean => [...timeouts.values()].some((timeout) => exceeds(timeout));
 
@@ -42,7 +45,8 @@ function watch(view: Window): void {
 /* The events of a frame, such as that of another editor, do not reach the page. Firefox names the frame only after the event. */
 function watchFrame({ currentTarget }: Event): void {
     setTimeout(() => {
-        const view = ((currentTarget as Window).document.activeElement as Partial<HTMLIFrameElement> | null)?.contentDocument?.defaultView;
+        const view = ((currentTarget as Window).document.activeElement as Partial<HTMLIFrameElement> | null)
+            ?.contentDocument?.defaultView;
         if (view) {
             watch(view);
         }

@@ -63,7 +63,13 @@ class BackendError extends Error {
      * @param userId that of a refused user, if the backend has named it
      * @param key that of the reason, which the client passes on
      */
-    constructor(message: string, readonly status: number, readonly retryable: boolean, readonly userId?: unknown, readonly key?: unknown) {
+    constructor(
+        message: string,
+        readonly status: number,
+        readonly retryable: boolean,
+        readonly userId?: unknown,
+        readonly key?: unknown,
+    ) {
         super(message);
     }
 }
@@ -114,7 +120,8 @@ export async function backendOptions(base = "/thalweg", options: BackendTenantOp
         remember(plain, service);
     } catch (error) {
         if (!last || !(error instanceof BackendError) || !error.retryable) throw error;
-        if (!known) throw new BackendError(`${error.message}; to start offline, pass the option tenant`, error.status, true);
+        if (!known)
+            throw new BackendError(`${error.message}; to start offline, pass the option tenant`, error.status, true);
         service = known;
     }
     if (service.multiTenant) setMultiTenant();
@@ -138,15 +145,18 @@ export function backendTokens(base = "/thalweg", options: BackendTokenOptions = 
         async fetchToken({ tenantId: requested, documentId, anyTenant, linked = "" }: LinkedRequest) {
             const tenantId = anyTenant ? undefined : requested;
             // Such a token could create any document. After this refusal, `open` asks for that of its id.
-            if (!documentId) throw new BackendError("the backend has tokens only for documents with an id: use open", 403, false);
-            const plain = `${url}?document=${encodeURIComponent(documentId)}${language && `&language=${encodeURIComponent(language)}`}`
-                + (linked && `&linked=${encodeURIComponent(linked)}`);
+            if (!documentId)
+                throw new BackendError("the backend has tokens only for documents with an id: use open", 403, false);
+            const plain =
+                `${url}?document=${encodeURIComponent(documentId)}${language && `&language=${encodeURIComponent(language)}`}` +
+                (linked && `&linked=${encodeURIComponent(linked)}`);
             const fits = (body: Body) => !tenantId || (tenantOf(String(body.token)) ?? tenantId) === tenantId;
             const named = tenantId ? `${plain}&tenant=${encodeURIComponent(tenantId)}` : plain;
             const { token } = await get(named, options, TIMEOUT_MILLIS, { url: plain, fits });
             if (typeof token !== "string") throw new BackendError(`${url} did not respond with a token`, 0, true);
             // The service would refuse it with 403, after which a store hands its edits over.
-            if (!fits({ token })) throw new BackendError(`the user is not logged in to the tenant ${tenantId}`, 401, false);
+            if (!fits({ token }))
+                throw new BackendError(`the user is not logged in to the tenant ${tenantId}`, 401, false);
             return token;
         },
     };
@@ -169,8 +179,10 @@ export function backendTokens(base = "/thalweg", options: BackendTokenOptions = 
  * @param base the URL below which the backend has its routes, with the context path
  */
 export function setBackend(base: string, options: BackendRequestOptions = {}): void {
-    if (typeof base !== "string" || options.fetch !== undefined && typeof options.fetch !== "function") {
-        throw new TypeError(`setBackend takes a URL and { fetch } with a function, was given ${String(base)} and { fetch: ${String(options.fetch)} }`);
+    if (typeof base !== "string" || (options.fetch !== undefined && typeof options.fetch !== "function")) {
+        throw new TypeError(
+            `setBackend takes a URL and { fetch } with a function, was given ${String(base)} and { fetch: ${String(options.fetch)} }`,
+        );
     }
     // A server that renders the page has no elements, and may have no absolute URL.
     if (globalThis.document) {
@@ -182,7 +194,8 @@ export function setBackend(base: string, options: BackendRequestOptions = {}): v
 function tenantOf(token: string): unknown {
     try {
         const claims = atob((token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
-        return object(new TextDecoder().decode(Uint8Array.from(claims, (character) => character.charCodeAt(0))))?.tenantId;
+        return object(new TextDecoder().decode(Uint8Array.from(claims, (character) => character.charCodeAt(0))))
+            ?.tenantId;
     } catch {
         return undefined;
     }
@@ -200,12 +213,15 @@ function route(base: string, name: string): string {
 async function get(url: string, options: BackendRequestOptions, timeout: number, early: Early): Promise<Body> {
     const send = options.fetch ?? fetch;
     const backend = new URL(".", url).href;
-    if (pauses(backend)) throw new BackendError("the page has paused until its next use", 0, true, undefined, "reasonPaused");
+    if (pauses(backend))
+        throw new BackendError("the page has paused until its next use", 0, true, undefined, "reasonPaused");
     let response: Response;
     let text: string;
     try {
         const signal = AbortSignal.timeout(timeout);
-        const ready = options.fetch ? undefined : await preloaded(url, signal) ?? await preloaded(early.url, signal);
+        const ready = options.fetch
+            ? undefined
+            : ((await preloaded(url, signal)) ?? (await preloaded(early.url, signal)));
         if (ready && early.fits(ready)) return noted(backend, ready);
         response = await send(url, {
             headers: { ...JSON_HEADERS },
@@ -226,7 +242,11 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
     const body = noted(backend, object(text));
     if (response.ok && /^\s*</.test(text)) {
         // Single-page applications serve their page for all unknown paths. It may also be a notice of maintenance, which ends.
-        throw new BackendError(`${url} responded with HTML instead of JSON: check that it reaches the backend's thalweg.path`, 0, true);
+        throw new BackendError(
+            `${url} responded with HTML instead of JSON: check that it reaches the backend's thalweg.path`,
+            0,
+            true,
+        );
     }
     if (response.ok) return body ?? {};
     // A refusal has a store hand its edits over. Error pages are none: neither a proxy's, nor that of Spring Boot, which has
@@ -234,10 +254,18 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
     // A resource server refuses a valid bearer token with a challenge (RFC 6750), and usually without a body.
     const challenged = /\binsufficient_scope\b/.test(response.headers.get("WWW-Authenticate") ?? "");
     const refused = status === 403 && (challenged || (body !== undefined && body.timestamp === undefined));
-    const message = typeof body?.message === "string" && body.message ? body.message : `${url} responded with ${status}`;
+    const message =
+        typeof body?.message === "string" && body.message ? body.message : `${url} responded with ${status}`;
     // For 0.1.0: its starter sends no keys.
-    const key = body?.key ?? (message.startsWith("This record ") ? (message.endsWith(" deleted") ? "linkRecordMissing" : "linkUnreadable")
-        : message === "Your organization is suspended" ? "reasonSuspended" : undefined);
+    const key =
+        body?.key ??
+        (message.startsWith("This record ")
+            ? message.endsWith(" deleted")
+                ? "linkRecordMissing"
+                : "linkUnreadable"
+            : message === "Your organization is suspended"
+              ? "reasonSuspended"
+              : undefined);
     throw new BackendError(message, status, !refused, body?.userId, key);
 }
 
@@ -278,7 +306,9 @@ interface Service {
 }
 
 function parse({ url, tenant, multiTenant }: Record<string, unknown> = {}): Service | undefined {
-    return typeof url === "string" && typeof tenant === "string" ? { url, tenant, multiTenant: multiTenant === true } : undefined;
+    return typeof url === "string" && typeof tenant === "string"
+        ? { url, tenant, multiTenant: multiTenant === true }
+        : undefined;
 }
 
 // Workers and Node.js have no storage, and a browser's may be blocked or full. Then the backend has to respond.

@@ -39,7 +39,7 @@ export class DocumentObject {
         const query = (name: string): string => url.searchParams.get(name) ?? "";
         this.#resume();
         if (url.pathname === DELETE) {
-            const [tenant, name] = await request.json() as [string, string];
+            const [tenant, name] = (await request.json()) as [string, string];
             return this.#hub.deleteDocument(tenant, name);
         }
         if (!isSocket(request, url)) {
@@ -85,7 +85,10 @@ export class DocumentObject {
     }
 
     #open(): HibernatingSocket[] {
-        return this.#state.getWebSockets().map((each) => this.#socket(each)).filter((socket) => !socket.isClosed);
+        return this.#state
+            .getWebSockets()
+            .map((each) => this.#socket(each))
+            .filter((socket) => !socket.isClosed);
     }
 
     #socket(accepted: WorkerSocket): HibernatingSocket {

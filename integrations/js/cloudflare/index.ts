@@ -80,7 +80,10 @@ export function createService<Env>(configure: (env: Env) => ServiceOptions): Ser
             return name !== "" && Object.hasOwn(options.tenants, tenant) ? open(`${tenant}/${name}`) : relay(hub, open);
         },
         async deleteDocument(env, tenant, name) {
-            const request = new Request(`https://thalweg.invalid${DELETE}`, { method: "POST", body: JSON.stringify([tenant, name]) });
+            const request = new Request(`https://thalweg.invalid${DELETE}`, {
+                method: "POST",
+                body: JSON.stringify([tenant, name]),
+            });
             return wasDeleted(await forward(configure(env), `${tenant}/${name}`, request));
         },
     };

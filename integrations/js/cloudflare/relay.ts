@@ -11,7 +11,10 @@ const JOIN_MILLIS = 20_000;
  */
 export function relay(hub: Hub, open: (stream: string) => Promise<Response>): Response {
     const [client, response] = upgrade();
-    const timer = setTimeout(() => close(client, 1008, `No document was requested within ${JOIN_MILLIS} ms`), JOIN_MILLIS);
+    const timer = setTimeout(
+        () => close(client, 1008, `No document was requested within ${JOIN_MILLIS} ms`),
+        JOIN_MILLIS,
+    );
     let document: Promise<WorkerSocket | undefined> | undefined;
 
     const connect = async (first: string | ArrayBuffer): Promise<WorkerSocket | undefined> => {
@@ -20,27 +23,38 @@ export function relay(hub: Hub, open: (stream: string) => Promise<Response>): Re
         if (stream === null) {
             return undefined;
         }
-        const socket = (await open(stream) as Response & { webSocket: WorkerSocket | null }).webSocket;
+        const socket = ((await open(stream)) as Response & { webSocket: WorkerSocket | null }).webSocket;
         if (socket === null) {
             close(client, TRY_AGAIN_LATER, "The document is not available");
             return undefined;
         }
-        listen(socket, (message) => send(client, message), (code, reason) => close(client, code, reason));
+        listen(
+            socket,
+            (message) => send(client, message),
+            (code, reason) => close(client, code, reason),
+        );
         return socket;
     };
 
-    listen(client, (message) => {
-        document ??= connect(message);
-        void document.then((socket) => socket && send(socket, message));
-    }, (code, reason) => {
-        clearTimeout(timer);
-        void document?.then((socket) => socket && close(socket, code, reason));
-    });
+    listen(
+        client,
+        (message) => {
+            document ??= connect(message);
+            void document.then((socket) => socket && send(socket, message));
+        },
+        (code, reason) => {
+            clearTimeout(timer);
+            void document?.then((socket) => socket && close(socket, code, reason));
+        },
+    );
     return response;
 }
 
-function listen(socket: WorkerSocket, received: (message: string | ArrayBuffer) => void,
-    closed: (code: number, reason: string) => void): void {
+function listen(
+    socket: WorkerSocket,
+    received: (message: string | ArrayBuffer) => void,
+    closed: (code: number, reason: string) => void,
+): void {
     socket.binaryType = "arraybuffer";
     socket.addEventListener("message", (event: MessageEvent<string | ArrayBuffer>) => received(event.data));
     socket.addEventListener("close", (event) => {

@@ -37,7 +37,7 @@ export class HibernatingSocket implements compiled.Socket {
     constructor(socket: WorkerSocket, answers = false) {
         const attached = socket.deserializeAttachment() as Attachment | string | null;
         this.#socket = socket;
-        this.#saved = typeof attached === "string" ? { state: attached } : attached ?? { state: "" };
+        this.#saved = typeof attached === "string" ? { state: attached } : (attached ?? { state: "" });
         this.#heard = answers ? Date.now() : this.#saved.heard;
     }
 
@@ -116,7 +116,7 @@ export class HibernatingSocket implements compiled.Socket {
         if (this.#heard !== undefined) {
             this.#heard = time;
             const { heard = 0, asked = 0 } = this.#saved;
-            if (Math.abs(time - heard) > PRECISION || heard < asked && time >= asked) {
+            if (Math.abs(time - heard) > PRECISION || (heard < asked && time >= asked)) {
                 this.save(this.state);
             }
         }

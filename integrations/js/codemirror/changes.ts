@@ -1,6 +1,12 @@
 // Corrects the changes of an editor, and converts them to edits of the text.
 
-import { EditorSelection, type ChangeSpec, type Text as Lines, type Transaction, type TransactionSpec } from "@codemirror/state";
+import {
+    EditorSelection,
+    type ChangeSpec,
+    type Text as Lines,
+    type Transaction,
+    type TransactionSpec,
+} from "@codemirror/state";
 import { Decoration, type DecorationSet, type EditorView } from "@codemirror/view";
 import { MARKER } from "../internal/blocks.js";
 import { commonUnits } from "../internal/diff.js";
@@ -41,7 +47,8 @@ export function withPresentText(transaction: Transaction): readonly TransactionS
         [start, end] = newFrom < newTo ? [newFrom, newTo] : [start, end];
     });
     const selection = EditorSelection.range(start, start + moved.length);
-    return moved === transaction.newDoc.sliceString(start, end) ? [transaction]
+    return moved === transaction.newDoc.sliceString(start, end)
+        ? [transaction]
         : [transaction, { changes: { from: start, to: end, insert: moved }, selection, sequential: true }];
 }
 
@@ -63,18 +70,29 @@ export function withWholeLineEnds(transaction: Transaction): readonly Transactio
         return [transaction, { changes, sequential: true }];
     }
     const { selection } = transaction;
-    if (!selection?.ranges.some(({ anchor, head }) => splitsLineEnd(transaction.newDoc, anchor) || splitsLineEnd(transaction.newDoc, head))) {
+    if (
+        !selection?.ranges.some(
+            ({ anchor, head }) => splitsLineEnd(transaction.newDoc, anchor) || splitsLineEnd(transaction.newDoc, head),
+        )
+    ) {
         return [transaction];
     }
     const outside = (position: number) => position - Number(splitsLineEnd(transaction.newDoc, position));
-    const ranges = selection.ranges.map(({ anchor, head, goalColumn }) => EditorSelection.range(outside(anchor), outside(head), goalColumn));
+    const ranges = selection.ranges.map(({ anchor, head, goalColumn }) =>
+        EditorSelection.range(outside(anchor), outside(head), goalColumn),
+    );
     return [transaction, { selection: EditorSelection.create(ranges, selection.mainIndex), sequential: true }];
 }
 
 /** Returns each CR LF beside a caret, which keys pass and delete as a whole. Moving down would skip the others, too. */
 export function lineEndsAtCarets({ state: { doc, selection } }: EditorView): DecorationSet {
-    const middles = selection.ranges.flatMap(({ head }) => [head - 1, head + 1]).filter((position) => position < doc.length && splitsLineEnd(doc, position));
-    return Decoration.set(middles.map((middle) => Decoration.mark({}).range(middle - 1, middle + 1)), true);
+    const middles = selection.ranges
+        .flatMap(({ head }) => [head - 1, head + 1])
+        .filter((position) => position < doc.length && splitsLineEnd(doc, position));
+    return Decoration.set(
+        middles.map((middle) => Decoration.mark({}).range(middle - 1, middle + 1)),
+        true,
+    );
 }
 
 /** Returns the edits that turn a text into another. They keep what both have in common, as when a program replaces all. */
@@ -87,7 +105,11 @@ function replacement(before: string, after: string): Edit[] {
     let [i, j, kept] = [0, 0, 0];
     const replaceUntil = (iEnd: number, jEnd: number) => {
         if (iEnd > i || jEnd > j) {
-            edits.push({ retain: kept }, { delete: old.slice(i, iEnd).join("").length }, { insert: next.slice(j, jEnd).join("") });
+            edits.push(
+                { retain: kept },
+                { delete: old.slice(i, iEnd).join("").length },
+                { insert: next.slice(j, jEnd).join("") },
+            );
             kept = 0;
         }
     };
@@ -115,6 +137,8 @@ export function editsOf({ changes, startState, newDoc }: Transaction): Edit[] {
             ranges.push({ from: from - before, to: to + after, start: start - before, end: end + after });
         }
     });
-    return ranges.flatMap(({ from, to, start, end }, i) =>
-        [{ retain: from - (ranges[i - 1]?.to ?? 0) }, ...replacement(startState.sliceDoc(from, to), newDoc.sliceString(start, end))]);
+    return ranges.flatMap(({ from, to, start, end }, i) => [
+        { retain: from - (ranges[i - 1]?.to ?? 0) },
+        ...replacement(startState.sliceDoc(from, to), newDoc.sliceString(start, end)),
+    ]);
 }

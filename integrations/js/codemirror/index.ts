@@ -1,11 +1,30 @@
 /** Connects CodeMirror 6 to a `SharedString` or a local-first text. Positions in the editor are those of the text. */
 
 import {
-    Annotation, ChangeSet, EditorSelection, EditorState, Facet, Prec, StateEffect, StateField, Text as Lines, Transaction,
-    type ChangeSpec, type Extension, type Range, type TransactionSpec,
+    Annotation,
+    ChangeSet,
+    EditorSelection,
+    EditorState,
+    Facet,
+    Prec,
+    StateEffect,
+    StateField,
+    Text as Lines,
+    Transaction,
+    type ChangeSpec,
+    type Extension,
+    type Range,
+    type TransactionSpec,
 } from "@codemirror/state";
 import {
-    Decoration, EditorView, ViewPlugin, WidgetType, keymap, type DecorationSet, type PluginValue, type ViewUpdate,
+    Decoration,
+    EditorView,
+    ViewPlugin,
+    WidgetType,
+    keymap,
+    type DecorationSet,
+    type PluginValue,
+    type ViewUpdate,
 } from "@codemirror/view";
 import { Binding, initializeText, readOnlyCheck, type BindingOptions } from "../internal/binding.js";
 import { cleanText, type Span } from "../internal/blocks.js";
@@ -52,8 +71,9 @@ export function collaboration(options: BindingOptions): Extension {
         create: isReadOnly,
         update: (value, { effects }) => effects.findLast((effect) => effect.is(setReadOnly))?.value ?? value,
     });
-    const plugin = ViewPlugin.define((view) => new Connection(view, options, policy, view.state.field(readOnly)),
-        { decorations: ({ cursors }) => cursors });
+    const plugin = ViewPlugin.define((view) => new Connection(view, options, policy, view.state.field(readOnly)), {
+        decorations: ({ cursors }) => cursors,
+    });
     // Before the keys of CodeMirror's own history, and before listeners of the application.
     return Prec.highest([
         plugin,
@@ -174,7 +194,12 @@ class Connection implements PluginValue {
     #destroyed = false;
 
     /** @param readOnly what the editor's state was created with */
-    constructor(private readonly view: EditorView, options: BindingOptions, policy: Policy, readOnly: boolean) {
+    constructor(
+        private readonly view: EditorView,
+        options: BindingOptions,
+        policy: Policy,
+        readOnly: boolean,
+    ) {
         this.binding = new Binding(options, {
             dom: view.contentDOM,
             followsDrags: true,
@@ -187,7 +212,10 @@ class Connection implements PluginValue {
             },
             select: (position) => {
                 if (!this.#outdated) {
-                    this.#show({ selection: EditorSelection.cursor(Math.min(position, view.state.doc.length)), scrollIntoView: true });
+                    this.#show({
+                        selection: EditorSelection.cursor(Math.min(position, view.state.doc.length)),
+                        scrollIntoView: true,
+                    });
                 }
             },
             cursorsChanged: () => this.#show({}),
@@ -241,11 +269,15 @@ class Connection implements PluginValue {
             const { doc, selection } = this.view.state;
             const contents = this.#contents();
             const effects = setReadOnly.of(this.binding.readOnly);
-            this.#show(contents === doc.toString() ? { effects } : {
-                effects,
-                changes: { from: 0, to: doc.length, insert: Lines.of(contents.split("\n")) },
-                selection: { anchor: Math.min(selection.main.head, contents.length) },
-            });
+            this.#show(
+                contents === doc.toString()
+                    ? { effects }
+                    : {
+                          effects,
+                          changes: { from: 0, to: doc.length, insert: Lines.of(contents.split("\n")) },
+                          selection: { anchor: Math.min(selection.main.head, contents.length) },
+                      },
+            );
         });
     }
 
@@ -256,7 +288,10 @@ class Connection implements PluginValue {
         }
         this.#unwritten.push(...transactions.filter((each) => each.docChanged && !each.annotation(shown)));
         const edited = this.#unwritten.length > 0;
-        this.cursors = !edited && transactions.some((each) => each.annotation(shown)) ? this.#decorate() : this.cursors.map(changes);
+        this.cursors =
+            !edited && transactions.some((each) => each.annotation(shown))
+                ? this.#decorate()
+                : this.cursors.map(changes);
         if (!docChanged && transactions.some((each) => each.isUserEvent("select")) && !this.binding.composing) {
             this.binding.stopCapturing();
         }
@@ -285,7 +320,10 @@ class Connection implements PluginValue {
         const ranges: Range<Decoration>[] = [];
         const { length } = this.view.state.doc;
         for (const cursor of this.binding.cursors()) {
-            const [from, to] = [Math.min(cursor.anchor, cursor.head, length), Math.min(Math.max(cursor.anchor, cursor.head), length)];
+            const [from, to] = [
+                Math.min(cursor.anchor, cursor.head, length),
+                Math.min(Math.max(cursor.anchor, cursor.head), length),
+            ];
             ranges.push(Decoration.widget({ widget: new Caret(cursor), side: 1 }).range(Math.min(cursor.head, length)));
             if (from < to) {
                 const attributes = { style: `background-color: ${selectionColor(cursor)}` };

@@ -46,11 +46,18 @@ export class Anchors {
     #scheduled = false;
     #writing = false;
 
-    constructor(readonly container: CommentedContainer, readonly part: string, readonly store: Store, readonly text: SharedString) {
+    constructor(
+        readonly container: CommentedContainer,
+        readonly part: string,
+        readonly store: Store,
+        readonly text: SharedString,
+    ) {
         const label = `part:${part}`;
         this.url = text.handle.url;
         this.#intervals = text.getIntervalCollection(label);
-        this.#isElsewhere = "resolve" in container && ((container as Container).resolve(text.handle) as { object?: unknown } | undefined)?.object !== text;
+        this.#isElsewhere =
+            "resolve" in container &&
+            ((container as Container).resolve(text.handle) as { object?: unknown } | undefined)?.object !== text;
         this.#reportedRight = this.#right;
         for (const id of store.threadIds(this.url)) {
             this.#stale.add(id);
@@ -99,7 +106,7 @@ export class Anchors {
 
     all(): readonly Anchor[] {
         this.#readThreads();
-        return this.#all ??= [...this.#byId.values()];
+        return (this.#all ??= [...this.#byId.values()]);
     }
 
     /** Adds a listener, which is called in a microtask with the threads that have changed or whose anchors have jumped. */
@@ -194,7 +201,7 @@ export class Anchors {
     }
 
     #follow(edits: readonly Edit[], local: boolean): void {
-        this.#follower!.follow(this.#all ??= [...this.#byId.values()], edits, (anchor, effect) => {
+        this.#follower!.follow((this.#all ??= [...this.#byId.values()]), edits, (anchor, effect) => {
             if (effect === "slid") {
                 this.#sliding.add(anchor);
             } else if (effect === "moved") {
@@ -260,7 +267,9 @@ export class Anchors {
         }
         this.#received.clear();
         if (this.#sliding.size > 0 && this.text.pendingCount === 0) {
-            this.#sliding.forEach((anchor) => this.#moved.has(anchor) || this.#take(anchor, this.#stored(anchor.id), false));
+            this.#sliding.forEach(
+                (anchor) => this.#moved.has(anchor) || this.#take(anchor, this.#stored(anchor.id), false),
+            );
             this.#sliding.clear();
         }
     }
@@ -300,8 +309,15 @@ export class Anchors {
 
     /* Returns whether the rule for comments accepts a move that comes without an edit of the text, and it is one. */
     #restores(anchor: Anchor): boolean {
-        const [stored, { from, to }] = [anchor.words(this.characters, this.#stored(anchor.id)), anchor.words(this.characters)!];
-        return !stored || (from !== stored.from || to !== stored.to)
-            && (from <= stored.from && stored.to <= to || this.characters.slice(from, to) === anchor.quotation.quote);
+        const [stored, { from, to }] = [
+            anchor.words(this.characters, this.#stored(anchor.id)),
+            anchor.words(this.characters)!,
+        ];
+        return (
+            !stored ||
+            ((from !== stored.from || to !== stored.to) &&
+                ((from <= stored.from && stored.to <= to) ||
+                    this.characters.slice(from, to) === anchor.quotation.quote))
+        );
     }
 }

@@ -8,6 +8,8 @@ import { threadsStore, type Threads } from "./threads.js";
 export type { Threads };
 
 /** Returns the threads of a text. They change with the comments and with the right to comment, but not with typing. */
-export function injectComments<O extends CommentsOptions | undefined>(options: MaybeSignal<O>): Signal<Threads | Missing<O>> {
+export function injectComments<O extends CommentsOptions | undefined>(
+    options: MaybeSignal<O>,
+): Signal<Threads | Missing<O>> {
     return injectStore(options, threadsStore);
 }

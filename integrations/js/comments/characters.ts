@@ -34,7 +34,8 @@ export function replacementsOf(edits: readonly Edit[]): Replacement[] {
         const last = all.at(-1)!;
         if ("insert" in edit) {
             const block = edit.attributes?.$block;
-            last.inserted += block === undefined || block === "image" ? edit.insert : edit.insert.replaceAll(MARKER, "\n");
+            last.inserted +=
+                block === undefined || block === "image" ? edit.insert : edit.insert.replaceAll(MARKER, "\n");
             position += edit.insert.length;
         } else {
             last.to = passed += edit.delete;
@@ -68,7 +69,11 @@ export class Characters {
     slice(from: number, to: number): string {
         this.#seek(Math.max(0, from));
         let result = "";
-        for (let index = this.#index, start = this.#start; index < this.#chunks.length && start < to; start += this.#chunks[index++]!.length) {
+        for (
+            let index = this.#index, start = this.#start;
+            index < this.#chunks.length && start < to;
+            start += this.#chunks[index++]!.length
+        ) {
             result += this.#chunks[index]!.slice(Math.max(0, from - start), to - start);
         }
         return result;
@@ -82,7 +87,9 @@ export class Characters {
             this.#seek(at);
             const joined = this.#chunks[this.#index]!.slice(0, at - this.#start) + inserted + rest;
             const count = Math.max(1, Math.floor(joined.length / CHUNK));
-            const chunks = Array.from({ length: count }, (_, i) => joined.slice(i * CHUNK, i === count - 1 ? undefined : (i + 1) * CHUNK));
+            const chunks = Array.from({ length: count }, (_, i) =>
+                joined.slice(i * CHUNK, i === count - 1 ? undefined : (i + 1) * CHUNK),
+            );
             this.#chunks.splice(this.#index, end - this.#index, ...chunks);
             this.length += inserted.length - (to - from);
             this.#whole = undefined;
@@ -104,7 +111,11 @@ export class Characters {
     occurrences(characters: string): TextRange[] {
         this.#whole ??= this.#chunks.join("");
         const all = [];
-        for (let from = this.#whole.indexOf(characters); from >= 0 && characters !== ""; from = this.#whole.indexOf(characters, from + 1)) {
+        for (
+            let from = this.#whole.indexOf(characters);
+            from >= 0 && characters !== "";
+            from = this.#whole.indexOf(characters, from + 1)
+        ) {
             all.push({ from, to: from + characters.length });
         }
         return all;

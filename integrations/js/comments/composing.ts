@@ -11,21 +11,34 @@ export class CompositionGuard {
     hiding = false;
     readonly handlers: NonNullable<EditorProps["handleDOMEvents"]>;
 
-    constructor(shown: (view: EditorView) => DecorationSet, remove: (view: EditorView, decorations: Decoration[]) => void) {
+    constructor(
+        shown: (view: EditorView) => DecorationSet,
+        remove: (view: EditorView, decorations: Decoration[]) => void,
+    ) {
         const hide = (view: EditorView) => {
             const { from, to, $from, $to } = view.state.selection;
-            const touched = shown(view).find(from, to).filter((each) => each.from >= from || each.to <= to);
-            if (!view.composing && touched.length > 0 && ($from.nodeAfter?.marks.length || $to.nodeBefore?.marks.length)) {
+            const touched = shown(view)
+                .find(from, to)
+                .filter((each) => each.from >= from || each.to <= to);
+            if (
+                !view.composing &&
+                touched.length > 0 &&
+                ($from.nodeAfter?.marks.length || $to.nodeBefore?.marks.length)
+            ) {
                 this.hiding = true;
                 remove(view, touched);
             }
         };
-        const show = (view: EditorView) => void (this.hiding && setTimeout(() => {
-            this.hiding &&= !view.isDestroyed && view.composing;
-            if (!view.isDestroyed && !view.composing) {
-                view.dispatch(view.state.tr);
-            }
-        }, COMPOSITION_END_MILLIS));
+        const show = (view: EditorView) =>
+            void (
+                this.hiding &&
+                setTimeout(() => {
+                    this.hiding &&= !view.isDestroyed && view.composing;
+                    if (!view.isDestroyed && !view.composing) {
+                        view.dispatch(view.state.tr);
+                    }
+                }, COMPOSITION_END_MILLIS)
+            );
         this.handlers = {
             keydown: (view, event) => void (startsComposition(view, event) && hide(view)),
             compositionstart: hide,

@@ -26,7 +26,9 @@ export class Follower {
 
     #rememberSuggested(edits: readonly Edit[]): void {
         const isSuggested = (edit: Edit) => "insert" in edit && (edit as Span).attributes?.$insertion !== undefined;
-        for (const { inserted } of edits.some(isSuggested) ? replacementsOf(edits.map((edit) => (isSuggested(edit) ? edit : { retain: 1 }))) : []) {
+        for (const { inserted } of edits.some(isSuggested)
+            ? replacementsOf(edits.map((edit) => (isSuggested(edit) ? edit : { retain: 1 })))
+            : []) {
             if (inserted.trim().length > 1 && this.#suggested.add(inserted.trim()).size > MAX_SUGGESTED) {
                 this.#suggested.delete(this.#suggested.values().next().value!);
             }
@@ -39,11 +41,18 @@ export class Follower {
             const at = inserted.includes(words) ? this.characters.findOnce(inserted) : undefined;
             return at === undefined ? [] : [{ from: at, to: at, at, inserted }];
         });
-        return new Insertions(this.characters, copies.sort((one, other) => one.at - other.at));
+        return new Insertions(
+            this.characters,
+            copies.sort((one, other) => one.at - other.at),
+        );
     }
 
     /** Applies one change to the characters and the anchors. */
-    follow(anchors: readonly Anchor[], edits: readonly Edit[], report?: (anchor: Anchor, effect: Effect) => void): void {
+    follow(
+        anchors: readonly Anchor[],
+        edits: readonly Edit[],
+        report?: (anchor: Anchor, effect: Effect) => void,
+    ): void {
         const { characters } = this;
         const replacements = replacementsOf(edits);
         const last = replacements.at(-1);
@@ -60,7 +69,10 @@ export class Follower {
             const isInReach = !isTyping && anchor.from - anchor.reach <= end && anchor.to + anchor.reach >= start;
             if (isTouched) {
                 // The thread of a suggestion, whose id has a dot, must not move to another suggestion with the same words.
-                const words = this.#suggested.size > 0 && !anchor.gone && !anchor.id.includes(".") ? characters.slice(anchor.from, anchor.to) : "";
+                const words =
+                    this.#suggested.size > 0 && !anchor.gone && !anchor.id.includes(".")
+                        ? characters.slice(anchor.from, anchor.to)
+                        : "";
                 const outcome = anchor.follow(characters, replacements);
                 if (words !== "" && anchor.from === anchor.to) {
                     deleted.set(anchor, words.trim());
@@ -84,7 +96,10 @@ export class Follower {
         for (const anchor of affected) {
             const isNear = anchor.from <= last.at + 1 && last.at - anchor.to <= anchor.quotation.quote.length;
             if (!isTyping || isNear || deleted.has(anchor)) {
-                if (anchor.recover(insertions) || deleted.has(anchor) && anchor.recover(this.#suggestedCopies(deleted.get(anchor)!))) {
+                if (
+                    anchor.recover(insertions) ||
+                    (deleted.has(anchor) && anchor.recover(this.#suggestedCopies(deleted.get(anchor)!)))
+                ) {
                     report?.(anchor, "moved");
                 }
                 if (anchor.gone === (anchor.words(characters) !== undefined)) {

@@ -33,7 +33,12 @@ interface Loss extends Context {
 const cuts = new WeakMap<readonly Replacement[], string>();
 
 function cutOf(characters: Characters, replacements: readonly Replacement[]): string {
-    const cut = cuts.get(replacements) ?? replacements.map(({ from, to }) => characters.slice(from, to)).join("").trim();
+    const cut =
+        cuts.get(replacements) ??
+        replacements
+            .map(({ from, to }) => characters.slice(from, to))
+            .join("")
+            .trim();
     cuts.set(replacements, cut);
     return cut;
 }
@@ -59,11 +64,15 @@ function agreement(one: Context, other: Context): number {
 }
 
 const endOf = ({ at, inserted }: Replacement) => at + inserted.length;
-const overlap = (one: TextRange, other: TextRange) => Math.max(0, Math.min(one.to, other.to) - Math.max(one.from, other.from));
+const overlap = (one: TextRange, other: TextRange) =>
+    Math.max(0, Math.min(one.to, other.to) - Math.max(one.from, other.from));
 
 /* Returns the items that touch a range. Their starts and their ends must be in ascending order. */
 function touching<T>(items: readonly T[], { from, to }: TextRange, rangeOf: (item: T) => TextRange): T[] {
-    return items.slice(firstIndex(items, (each) => rangeOf(each).to >= from), firstIndex(items, (each) => rangeOf(each).from > to));
+    return items.slice(
+        firstIndex(items, (each) => rangeOf(each).to >= from),
+        firstIndex(items, (each) => rangeOf(each).from > to),
+    );
 }
 
 /** Some words of which a part was inserted. */
@@ -94,7 +103,10 @@ export class Insertions {
     readonly #found = new Map<string, Occurrence[]>();
     #byText: Map<string, Replacement> | undefined;
 
-    constructor(readonly characters: Characters, replacements: readonly Replacement[]) {
+    constructor(
+        readonly characters: Characters,
+        replacements: readonly Replacement[],
+    ) {
         this.all = replacements.filter(({ inserted }) => inserted !== "");
     }
 
@@ -120,7 +132,11 @@ export class Insertions {
             this.#start = Math.max(0, all[0]!.at - words.length);
             this.#text = this.characters.slice(this.#start, endOf(all.at(-1)!) + words.length);
         }
-        for (let index = this.#text.indexOf(words), next = 0; index >= 0; index = this.#text.indexOf(words, index + 1)) {
+        for (
+            let index = this.#text.indexOf(words), next = 0;
+            index >= 0;
+            index = this.#text.indexOf(words, index + 1)
+        ) {
             const from = this.#start + index;
             while (next < all.length && endOf(all[next]!) <= from) {
                 next++;
@@ -160,37 +176,60 @@ export class Anchor {
     #kept: TextRange | undefined;
     #latest: Loss | undefined;
 
-    constructor(readonly id: string, readonly quotation: Quotation) {
+    constructor(
+        readonly id: string,
+        readonly quotation: Quotation,
+    ) {
         // Undo can bring the words back as they were before this client saw them.
         this.#losses = [
-            { before: "", after: "", words: quotation.quote, left: 0, right: 0, cut: "", offset: 0, major: true, recovered: true, head: "", tail: "" },
+            {
+                before: "",
+                after: "",
+                words: quotation.quote,
+                left: 0,
+                right: 0,
+                cut: "",
+                offset: 0,
+                major: true,
+                recovered: true,
+                head: "",
+                tail: "",
+            },
         ];
         this.#surroundings = surroundingsOf(quotation);
     }
 
     #updateReach(): void {
-        this.reach = Math.max(-1, ...this.#losses.map(({ recovered, major, words }) => (recovered ? -1 : major ? Infinity : words.length)));
+        this.reach = Math.max(
+            -1,
+            ...this.#losses.map(({ recovered, major, words }) => (recovered ? -1 : major ? Infinity : words.length)),
+        );
     }
 
     /** Returns where the words of an interval are, or undefined if they are gone. */
     words(characters: Characters, interval: TextRange = this): TextRange | undefined {
         const { from, to } = characters.trim(interval);
         // At an end of the text, both ends of an interval slide to the same neighbour.
-        return to - from > 1 || to - from === 1 && characters.slice(from, to) === this.quotation.quote ? { from, to } : undefined;
+        return to - from > 1 || (to - from === 1 && characters.slice(from, to) === this.quotation.quote)
+            ? { from, to }
+            : undefined;
     }
 
     /** Takes the range that another client has chosen. */
     adopt({ from, to }: TextRange): void {
         [this.from, this.to] = [from, to];
-        this.#losses.forEach((loss) => loss.recovered ||= loss.major);
+        this.#losses.forEach((loss) => (loss.recovered ||= loss.major));
         this.#updateReach();
         this.#overwritten = false;
     }
 
     /** Looks for words that were deleted before this client saw them, and returns whether it has moved to them. */
     search(characters: Characters): boolean {
-        const found = this.#surroundings && characters.occurrences(this.quotation.quote)
-            .filter((range) => compare(characters, range, this.#surroundings).certain);
+        const found =
+            this.#surroundings &&
+            characters
+                .occurrences(this.quotation.quote)
+                .filter((range) => compare(characters, range, this.#surroundings).certain);
         if (found?.length === 1) {
             this.adopt(found[0]!);
         }
@@ -227,10 +266,15 @@ export class Anchor {
         const replacesStart = first?.from === from && first.inserted !== "";
         this.from = replacesStart ? first.at : this.#kept.from;
         this.to = last ? endOf(last) : this.#kept.to;
-        return replacesStart || last?.inserted ? "moved" : first ?? last ? "slid" : undefined;
+        return replacesStart || last?.inserted ? "moved" : (first ?? last) ? "slid" : undefined;
     }
 
-    #remember(characters: Characters, replacements: readonly Replacement[], first?: Replacement, last?: Replacement): void {
+    #remember(
+        characters: Characters,
+        replacements: readonly Replacement[],
+        first?: Replacement,
+        last?: Replacement,
+    ): void {
         const range = this.words(characters);
         if (range) {
             const context = contextOf(characters, range);
@@ -245,7 +289,13 @@ export class Anchor {
                 right: deleted.after.length,
                 cut: cutOf(characters, replacements),
                 offset: range.from - (first?.from ?? range.from),
-                major: 2 * touching(replacements, range, (each) => each).reduce((sum, each) => sum + overlap(each, range), 0) > range.to - range.from,
+                major:
+                    2 *
+                        touching(replacements, range, (each) => each).reduce(
+                            (sum, each) => sum + overlap(each, range),
+                            0,
+                        ) >
+                    range.to - range.from,
                 recovered: false,
                 head: first && !isWhole ? characters.slice(this.from, first.to) : "",
                 tail: last && !isWhole ? characters.slice(last.from, this.to) : "",
@@ -266,16 +316,27 @@ export class Anchor {
         const latest = this.#latest;
         this.#kept = this.#latest = undefined;
         const { length } = insertions.all;
-        if (length === 0 || !this.gone && this.reach < 0 || length <= FEW_INSERTIONS && !this.#isConcerned(insertions, latest)) {
+        if (
+            length === 0 ||
+            (!this.gone && this.reach < 0) ||
+            (length <= FEW_INSERTIONS && !this.#isConcerned(insertions, latest))
+        ) {
             return false;
         }
         const isLost = latest?.major === true || !this.words(insertions.characters);
-        const candidates = this.#losses.filter(({ recovered, words }) => words !== "" && (isLost || !recovered)).toReversed()
-            .toSorted((one, other) => Number(one.recovered) - Number(other.recovered) || other.words.length - one.words.length);
+        const candidates = this.#losses
+            .filter(({ recovered, words }) => words !== "" && (isLost || !recovered))
+            .toReversed()
+            .toSorted(
+                (one, other) =>
+                    Number(one.recovered) - Number(other.recovered) || other.words.length - one.words.length,
+            );
         for (const loss of candidates) {
             const found = this.#find(loss, insertions, kept, latest);
             if (found) {
-                this.#losses.slice(this.#losses.indexOf(loss)).forEach((each) => Object.assign(each, { recovered: true, head: "", tail: "" }));
+                this.#losses
+                    .slice(this.#losses.indexOf(loss))
+                    .forEach((each) => Object.assign(each, { recovered: true, head: "", tail: "" }));
                 [this.from, this.to, this.#overwritten] = [found.from, found.to, false];
                 this.#updateReach();
                 break;
@@ -298,8 +359,12 @@ export class Anchor {
     /* Each small change asks all threads that wait for words, so this only compares. */
     #isConcerned(insertions: Insertions, latest: Loss | undefined): boolean {
         for (const loss of this.#losses) {
-            if (insertions.has(loss.head, this.from - loss.head.length) || insertions.has(loss.tail, this.to)
-                || loss.words !== "" && insertions.occurrences(loss.words).some((each) => this.#mayBe(each, loss, latest))) {
+            if (
+                insertions.has(loss.head, this.from - loss.head.length) ||
+                insertions.has(loss.tail, this.to) ||
+                (loss.words !== "" &&
+                    insertions.occurrences(loss.words).some((each) => this.#mayBe(each, loss, latest)))
+            ) {
                 return true;
             }
         }
@@ -311,18 +376,30 @@ export class Anchor {
         if (extent.from <= this.to && this.from <= extent.to) {
             return true;
         }
-        return loss === this.#losses[0] ? neighbours.match(this.#surroundings) : !this.#overwritten || loss === latest || neighbours.identify(loss);
+        return loss === this.#losses[0]
+            ? neighbours.match(this.#surroundings)
+            : !this.#overwritten || loss === latest || neighbours.identify(loss);
     }
 
     /* No occurrence is better than one at the old place with both old neighbours. An undo may bring back thousands of others. */
     #find(loss: Loss, insertions: Insertions, kept: TextRange, latest: Loss | undefined): TextRange | undefined {
         const bestOf = (occurrences: readonly Occurrence[]) => this.#best(occurrences, loss, insertions, kept, latest);
         const near = bestOf(insertions.near(loss.words, this));
-        return (near?.sides === 2 ? near : bestOf(insertions.occurrences(loss.words).filter((each) => this.#mayBe(each, loss, latest))))?.range;
+        return (
+            near?.sides === 2
+                ? near
+                : bestOf(insertions.occurrences(loss.words).filter((each) => this.#mayBe(each, loss, latest)))
+        )?.range;
     }
 
     /* Equal words are not enough: they must be at the old place, or have come with their old neighbours. */
-    #best(occurrences: readonly Occurrence[], loss: Loss, insertions: Insertions, kept: TextRange, latest: Loss | undefined): Match | undefined {
+    #best(
+        occurrences: readonly Occurrence[],
+        loss: Loss,
+        insertions: Insertions,
+        kept: TextRange,
+        latest: Loss | undefined,
+    ): Match | undefined {
         let best: Match | undefined;
         const { characters } = insertions;
         const rest = this.words(characters, kept);
@@ -330,20 +407,32 @@ export class Anchor {
         for (const { range, insertion, neighbours } of occurrences) {
             const stored = loss === this.#losses[0] ? compare(characters, range, this.#surroundings) : undefined;
             const { context } = neighbours;
-            const sides = stored?.sides ?? Number(context.before === loss.before) + Number(context.after === loss.after);
-            const isHere = rest ? range.from <= rest.from && rest.to <= range.to
-                : range.from <= this.to && this.from <= range.to || insertion.at <= this.to && this.from <= endOf(insertion) && sides > 0;
+            const sides =
+                stored?.sides ?? Number(context.before === loss.before) + Number(context.after === loss.after);
+            const isHere = rest
+                ? range.from <= rest.from && rest.to <= range.to
+                : (range.from <= this.to && this.from <= range.to) ||
+                  (insertion.at <= this.to && this.from <= endOf(insertion) && sides > 0);
             const pasted = within(context, range, insertion.at, endOf(insertion));
-            const isPasted = insertion.at <= range.from && range.to <= endOf(insertion) && (insertion === whole
-                || pasted.before.length >= loss.left && loss.before.endsWith(pasted.before)
-                && pasted.after.length >= loss.right && loss.after.startsWith(pasted.after));
+            const isPasted =
+                insertion.at <= range.from &&
+                range.to <= endOf(insertion) &&
+                (insertion === whole ||
+                    (pasted.before.length >= loss.left &&
+                        loss.before.endsWith(pasted.before) &&
+                        pasted.after.length >= loss.right &&
+                        loss.after.startsWith(pasted.after)));
             const score = stored?.sides ?? agreement(context, loss);
             // Undo of a move brings a paragraph back as it was then, so one side may differ.
-            const isMoved = sides === 2 || (!rest || latest?.major === true) && sides > 0 && (score >= MIN_AGREEMENT || loss === latest);
-            const isElsewhere = stored?.certain ?? (this.#overwritten && loss !== latest ? neighbours.identify(loss) : isPasted || isMoved);
-            if (isHere || (loss.major || loss === latest) && isElsewhere) {
+            const isMoved =
+                sides === 2 ||
+                ((!rest || latest?.major === true) && sides > 0 && (score >= MIN_AGREEMENT || loss === latest));
+            const isElsewhere =
+                stored?.certain ??
+                (this.#overwritten && loss !== latest ? neighbours.identify(loss) : isPasted || isMoved);
+            if (isHere || ((loss.major || loss === latest) && isElsewhere)) {
                 const distance = Math.abs(range.from - insertion.at - loss.offset);
-                if (!best || score > best.score || score === best.score && distance < best.distance) {
+                if (!best || score > best.score || (score === best.score && distance < best.distance)) {
                     best = { range, sides, score, distance };
                 }
             }

@@ -16,6 +16,10 @@ export const threadOf = (decoration: Decoration) => (decoration.spec as { thread
 
 /** Returns the ids of the open threads at a range of the editor, by default its selection. The shortest one is first. */
 export function threadsAt(state: EditorState, { from, to }: TextRange = state.selection): string[] {
-    const found = key.getState(state)?.decorations.find(from, to).filter((each) => from === to || each.from < to && from < each.to) ?? [];
+    const found =
+        key
+            .getState(state)
+            ?.decorations.find(from, to)
+            .filter((each) => from === to || (each.from < to && from < each.to)) ?? [];
     return [...new Set(found.toSorted((one, other) => one.to - one.from - (other.to - other.from)).map(threadOf))];
 }

@@ -111,8 +111,13 @@ function open(options: CommentsOptions): Anchors | Targets {
     if ("text" in options && typeof text?.getIntervalCollection !== "function") {
         throw invalid(`text must be a SharedString, was ${String(text)}`);
     }
-    const { store, texts } = documents.get(map) ?? { store: new Store(map), texts: new Map<string, Anchors | Targets>() };
-    const anchors = texts.get(text?.handle.url ?? TARGETS) ?? (text ? new Anchors(container, part, store, text) : new Targets(container, part, store));
+    const { store, texts } = documents.get(map) ?? {
+        store: new Store(map),
+        texts: new Map<string, Anchors | Targets>(),
+    };
+    const anchors =
+        texts.get(text?.handle.url ?? TARGETS) ??
+        (text ? new Anchors(container, part, store, text) : new Targets(container, part, store));
     // Others have been notified of a comment, so the keys of an editor must not take it back.
     hideFromEditors(map);
     documents.set(map, { store, texts: texts.set(anchors.url, anchors) });
@@ -200,10 +205,18 @@ export class Comments {
         // This also reads the latest changes.
         anchors.get("");
         if (this.#version !== anchors.version) {
-            const threads = anchors instanceof Targets ? this.#oldestFirst(anchors.all()) : anchors.all()
-                .toSorted((one, other) => one.from - other.from || one.to - other.to || compareIds(one.id, other.id))
-                .flatMap((anchor) => this.#snapshot(anchor) ?? []);
-            const isSame = threads.length === this.#threads.length && threads.every((thread, i) => thread === this.#threads[i]);
+            const threads =
+                anchors instanceof Targets
+                    ? this.#oldestFirst(anchors.all())
+                    : anchors
+                          .all()
+                          .toSorted(
+                              (one, other) =>
+                                  one.from - other.from || one.to - other.to || compareIds(one.id, other.id),
+                          )
+                          .flatMap((anchor) => this.#snapshot(anchor) ?? []);
+            const isSame =
+                threads.length === this.#threads.length && threads.every((thread, i) => thread === this.#threads[i]);
             this.#threads = isSame ? this.#threads : threads;
             this.#version = this.#anchors.version;
         }
@@ -211,8 +224,11 @@ export class Comments {
     }
 
     #oldestFirst(threads: readonly Targeted[]): Thread[] {
-        return threads.flatMap((each) => this.#snapshot(each) ?? [])
-            .sort((one, other) => one.comments[0]!.created - other.comments[0]!.created || compareIds(one.id, other.id));
+        return threads
+            .flatMap((each) => this.#snapshot(each) ?? [])
+            .sort(
+                (one, other) => one.comments[0]!.created - other.comments[0]!.created || compareIds(one.id, other.id),
+            );
     }
 
     thread(id: string): Thread | undefined {
@@ -227,7 +243,9 @@ export class Comments {
      * of an editor.
      */
     range(threadId: string): TextRange | undefined {
-        return this.#anchors instanceof Anchors ? this.#anchors.get(threadId)?.words(this.#anchors.characters) : undefined;
+        return this.#anchors instanceof Anchors
+            ? this.#anchors.get(threadId)?.words(this.#anchors.characters)
+            : undefined;
     }
 
     /**
@@ -260,14 +278,23 @@ export class Comments {
         const target = anchors.resolve(subject as Target)[0]!;
         const { quote = target.field } = options;
         if (typeof quote !== "string" || quote.length > MAX_QUOTE) {
-            throw invalid(`quote must be a string of at most ${MAX_QUOTE} characters, was ${typeof quote === "string" ? `${quote.length} long` : String(quote)}`);
+            throw invalid(
+                `quote must be a string of at most ${MAX_QUOTE} characters, was ${typeof quote === "string" ? `${quote.length} long` : String(quote)}`,
+            );
         }
         const id = randomId();
         this.#addComment(id, { text: pathOf(target), quote }, 0, body, options);
         return id;
     }
 
-    #addToWords(anchors: Anchors, range: TextRange, body: string, prefix: string, options: CommentOptions, suggestion?: JsonValue): string {
+    #addToWords(
+        anchors: Anchors,
+        range: TextRange,
+        body: string,
+        prefix: string,
+        options: CommentOptions,
+        suggestion?: JsonValue,
+    ): string {
         const { characters, container, url } = anchors;
         const { from, to } = range;
         if (!Number.isInteger(from) || !Number.isInteger(to) || from < 0 || from > to || to > characters.length) {
@@ -295,7 +322,13 @@ export class Comments {
         const thread = this.#stored(threadId);
         const { text, quote } = firstOf(thread);
         const around = this.#surroundings(firstOf(thread));
-        return this.#addComment(threadId, { text, quote, ...(around && { around }) }, thread.comments.at(-1)![1].order + 1, body, options);
+        return this.#addComment(
+            threadId,
+            { text, quote, ...(around && { around }) },
+            thread.comments.at(-1)![1].order + 1,
+            body,
+            options,
+        );
     }
 
     /**
@@ -309,19 +342,27 @@ export class Comments {
         const { around: _around, before: _before, after: _after, ...rest } = comment;
         const kept = this.#surroundings(comment) ? comment : rest;
         this.#anchors.store.map.set(`${threadId}/${commentId}`, {
-            ...kept, body: requireBody(body), edited: Date.now(), ...storedMentions(body, options.mentions ?? mentionsOf(stored)),
+            ...kept,
+            body: requireBody(body),
+            edited: Date.now(),
+            ...storedMentions(body, options.mentions ?? mentionsOf(stored)),
         });
     }
 
     #surroundings(quotation: Quotation): Quotation["around"] {
-        return this.#anchors instanceof Anchors ? remainingSurroundings(this.#anchors.characters, quotation) : undefined;
+        return this.#anchors instanceof Anchors
+            ? remainingSurroundings(this.#anchors.characters, quotation)
+            : undefined;
     }
 
     /** Deletes one comment, or without `commentId` all of a thread. A thread ends with its last comment. A concurrent reply stays. */
     delete(threadId: string, commentId?: string): void {
         const { comments } = this.#stored(threadId);
         const deleted = commentId === undefined ? comments : [this.#comment(threadId, commentId)];
-        const { container, store: { map } } = this.#anchors;
+        const {
+            container,
+            store: { map },
+        } = this.#anchors;
         container.edit(() => {
             deleted.forEach(([id]) => map.delete(`${threadId}/${id}`));
             if (deleted.length === comments.length) {
@@ -348,16 +389,35 @@ export class Comments {
 
     #author(): { author: string; name: string } {
         if (!this.#user || !this.canComment) {
-            throw refused(this.#user ? `this client may not edit "${this.#anchors.part}", or the document is closed` : "comments need the option user, or a token with a user");
+            throw refused(
+                this.#user
+                    ? `this client may not edit "${this.#anchors.part}", or the document is closed`
+                    : "comments need the option user, or a token with a user",
+            );
         }
         return { author: this.#user.id, name: this.#user.name };
     }
 
-    #addComment(threadId: string, quotation: Quotation, order: number, body: string, { mentions }: CommentOptions): string {
+    #addComment(
+        threadId: string,
+        quotation: Quotation,
+        order: number,
+        body: string,
+        { mentions }: CommentOptions,
+    ): string {
         const id = randomId();
         const { map } = this.#anchors.store;
-        const comment = { ...this.#author(), body: requireBody(body), created: Date.now(), order, ...quotation, ...storedMentions(body, mentions) };
-        const [node, text] = quotation.text.startsWith(TARGETS) ? [parse(quotation.text)?.node ?? "", ""] : ["", quotation.text];
+        const comment = {
+            ...this.#author(),
+            body: requireBody(body),
+            created: Date.now(),
+            order,
+            ...quotation,
+            ...storedMentions(body, mentions),
+        };
+        const [node, text] = quotation.text.startsWith(TARGETS)
+            ? [parse(quotation.text)?.node ?? "", ""]
+            : ["", quotation.text];
         asWriteAbout(map, node, text, () => map.set(`${threadId}/${id}`, comment));
         return id;
     }
@@ -367,7 +427,9 @@ export class Comments {
         this.#author();
         const thread = this.#anchors.store.thread(this.#anchors.url, threadId);
         if (!thread) {
-            throw refused(`the ${this.#anchors instanceof Anchors ? "text has" : "targets have"} no thread ${threadId}`);
+            throw refused(
+                `the ${this.#anchors instanceof Anchors ? "text has" : "targets have"} no thread ${threadId}`,
+            );
         }
         return thread;
     }
@@ -389,13 +451,22 @@ export class Comments {
                 id,
                 quote: firstOf(stored).quote.replaceAll(/\n+/g, "\n"),
                 ...(target && { target }),
-                ...(target && from !== undefined && to !== undefined && { proposal: { from, to, ...(typeof group === "string" && { group }) } }),
+                ...(target &&
+                    from !== undefined &&
+                    to !== undefined && { proposal: { from, to, ...(typeof group === "string" && { group }) } }),
                 orphaned: gone,
                 resolved: resolved && { author: { id: resolved.author, name: resolved.name }, time: resolved.time },
                 comments: stored.comments.map(([commentId, comment]) => {
                     const { author, name, body, created, edited } = comment;
                     const mentions = mentionsOf(comment);
-                    return { id: commentId, author: { id: author, name }, body, created, edited, ...(mentions.length > 0 && { mentions }) };
+                    return {
+                        id: commentId,
+                        author: { id: author, name },
+                        body,
+                        created,
+                        edited,
+                        ...(mentions.length > 0 && { mentions }),
+                    };
                 }),
             });
         }

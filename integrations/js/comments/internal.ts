@@ -7,7 +7,10 @@ import { Places } from "./places.js";
 import { anchorsOf, INTERNAL, invalid, sharedOf } from "./shared.js";
 
 /** The options of {@link openInternal}. */
-export type InternalOptions<S extends ContainerSchema = ContainerSchema> = Pick<OpenOptions<S>, "initialize" | "store" | "signal">;
+export type InternalOptions<S extends ContainerSchema = ContainerSchema> = Pick<
+    OpenOptions<S>,
+    "initialize" | "store" | "signal"
+>;
 
 /** What staff keep beside a document. It is closed with that one. */
 export interface InternalDocument<S extends ContainerSchema = ContainerSchema> {
@@ -47,26 +50,43 @@ function hasScope(token: string): boolean {
 }
 
 /* Returns whether the user has access, or undefined if the backend does not tell. A user without access sends the service no request. */
-async function hasAccess(client: ThalwegClient, documentId: string, store: string | undefined): Promise<boolean | undefined> {
+async function hasAccess(
+    client: ThalwegClient,
+    documentId: string,
+    store: string | undefined,
+): Promise<boolean | undefined> {
     const [options, tenantId] = storesOf(client) ?? [];
     if (!options) {
         return undefined;
     }
-    const answer = (async () => hasScope(await options.tokenProvider.fetchToken({ tenantId: tenantId!, documentId, refresh: false })))().catch((error: unknown) => {
-        const { canRetry, retryable } = Object(error) as { canRetry?: boolean; retryable?: boolean };
-        return (canRetry ?? retryable) === false && statusOf(error) !== 401 ? false : undefined;
-    });
+    const answer = (async () =>
+        hasScope(await options.tokenProvider.fetchToken({ tenantId: tenantId!, documentId, refresh: false })))().catch(
+        (error: unknown) => {
+            const { canRetry, retryable } = Object(error) as { canRetry?: boolean; retryable?: boolean };
+            return (canRetry ?? retryable) === false && statusOf(error) !== 401 ? false : undefined;
+        },
+    );
     return (store ?? options.store) === undefined ? answer : Promise.race([answer, pause(TOKEN_WAIT_MILLIS)]);
 }
 
-function beside<S extends ContainerSchema>(client: ThalwegClient, shared: Container, container: Container): InternalDocument<S> {
+function beside<S extends ContainerSchema>(
+    client: ThalwegClient,
+    shared: Container,
+    container: Container,
+): InternalDocument<S> {
     const all = new Map<object, Places>();
     const close = () => {
         stop();
         all.forEach((places) => places.finish());
         return container.close();
     };
-    const stop = shared.on("closed", () => void close().catch((error: unknown) => console.warn("Thalweg could not close an internal document:", error)));
+    const stop = shared.on(
+        "closed",
+        () =>
+            void close().catch((error: unknown) =>
+                console.warn("Thalweg could not close an internal document:", error),
+            ),
+    );
     sharedOf.set(container, shared);
     return {
         container: container as Container<S>,
@@ -74,7 +94,9 @@ function beside<S extends ContainerSchema>(client: ThalwegClient, shared: Contai
             const comments = new Comments({ ...options, container, part: undefined });
             const anchors = anchorsOf.get(comments);
             if (anchors) {
-                const places = all.get(anchors) ?? new Places(client, shared, anchors, container.initialObjects.places as unknown as SharedMap);
+                const places =
+                    all.get(anchors) ??
+                    new Places(client, shared, anchors, container.initialObjects.places as unknown as SharedMap);
                 all.set(anchors, places);
                 await places.loaded;
             }
@@ -97,7 +119,10 @@ function beside<S extends ContainerSchema>(client: ThalwegClient, shared: Contai
  * @returns undefined if the user has no access, if they may only read and there is no internal document, or if `container` is closed
  */
 export async function openInternal<S extends ContainerSchema = ContainerSchema>(
-    client: ThalwegClient, container: CommentedContainer, schema?: S, options: InternalOptions<S> = {},
+    client: ThalwegClient,
+    container: CommentedContainer,
+    schema?: S,
+    options: InternalOptions<S> = {},
 ): Promise<InternalDocument<S> | undefined> {
     const shared = container as unknown as Container;
     if (typeof shared?.resolve !== "function" || typeof shared.id !== "string" || shared.id.startsWith(INTERNAL)) {
@@ -108,15 +133,20 @@ export async function openInternal<S extends ContainerSchema = ContainerSchema>(
         throw invalid(`the client must have the tenant of the document, ${tenantOf(shared)}, had ${tenant}`);
     }
     // Threads and forms tell the objects of the two documents apart by their names.
-    const taken = Object.keys(schema?.initialObjects ?? {}).find((name) => OWN_PARTS.includes(name) || Object.hasOwn(shared.initialObjects, name));
+    const taken = Object.keys(schema?.initialObjects ?? {}).find(
+        (name) => OWN_PARTS.includes(name) || Object.hasOwn(shared.initialObjects, name),
+    );
     if (taken !== undefined) {
         throw invalid(`the objects of an internal document need names of their own, but "${taken}" is taken`);
     }
     const id = INTERNAL + shared.id;
     const parts = { ...schema, initialObjects: { ...schema?.initialObjects, comments: MAP, places: MAP } };
-    while (!shared.disposed && await hasAccess(client, id, options.store) !== false) {
+    while (!shared.disposed && (await hasAccess(client, id, options.store)) !== false) {
         try {
-            const opened = await client.open(id, parts as unknown as ContainerSchema, { ...options as OpenOptions, ...reservedOpening() });
+            const opened = await client.open(id, parts as unknown as ContainerSchema, {
+                ...(options as OpenOptions),
+                ...reservedOpening(),
+            });
             if (!shared.disposed) {
                 return beside(client, shared, opened);
             }

@@ -15,7 +15,9 @@ const MAX_DELAY_MILLIS = 30_000;
 /* Other programs can store anything. */
 function asPlace(value: JsonValue | undefined): Place | undefined {
     const { point, from, to } = Object(value) as Place;
-    return [point, from, to - from].every((each) => Number.isInteger(each) && each >= 0) && typeof to === "number" ? { point, from, to } : undefined;
+    return [point, from, to - from].every((each) => Number.isInteger(each) && each >= 0) && typeof to === "number"
+        ? { point, from, to }
+        : undefined;
 }
 
 /* Moves a range as an interval moves. */
@@ -43,7 +45,12 @@ export class Places {
     #timer: ReturnType<typeof setTimeout> | undefined;
     #delay = MIN_DELAY_MILLIS;
 
-    constructor(private readonly client: ThalwegClient, private readonly shared: Container, private readonly anchors: Anchors, private readonly map: SharedMap) {
+    constructor(
+        private readonly client: ThalwegClient,
+        private readonly shared: Container,
+        private readonly anchors: Anchors,
+        private readonly map: SharedMap,
+    ) {
         this.#unread = new Set(map.keys());
         anchors.all().forEach(({ id }) => map.has(id) || this.#unsaved.add(id));
         anchors.text.collaborative().on("changed", ({ edits }) => {
@@ -81,7 +88,7 @@ export class Places {
     /* A request would only delay the threads. */
     get #isOffline(): boolean {
         const state = this.shared.connectionState;
-        return state === "disconnected" || state !== "connected" && globalThis.navigator?.onLine === false;
+        return state === "disconnected" || (state !== "connected" && globalThis.navigator?.onLine === false);
     }
 
     #dropIfDeleted(id: string): void {
@@ -105,7 +112,11 @@ export class Places {
             const [anchor, stored] = [this.anchors.get(id), asPlace(this.map.get(id))];
             if (!this.#unread.has(id)) {
                 this.#unsaved.delete(id);
-                const isStored = stored && stored.point >= this.#unchangedSince! && stored.from === anchor?.from && stored.to === anchor.to;
+                const isStored =
+                    stored &&
+                    stored.point >= this.#unchangedSince! &&
+                    stored.from === anchor?.from &&
+                    stored.to === anchor.to;
                 // The author of a thread whose words are not found may be about to store its place.
                 if (anchor && !isStored && (stored || !anchor.gone)) {
                     this.map.set(id, { point: point!, from: anchor.from, to: anchor.to });
@@ -132,7 +143,7 @@ export class Places {
                 places.set(id, place);
             }
         }
-        const late = this.#late = [];
+        const late = (this.#late = []);
         try {
             await this.#apply(places, now, late);
         } catch {
@@ -149,7 +160,11 @@ export class Places {
     }
 
     async #apply(places: ReadonlyMap<string, Place>, now: number, late: readonly Replacement[][]): Promise<void> {
-        const { anchors, client, shared: { id: documentId } } = this;
+        const {
+            anchors,
+            client,
+            shared: { id: documentId },
+        } = this;
         const { characters, store, url } = anchors;
         const present = characters.slice(0, characters.length);
         const unchangedSince = this.#unchangedSince!;
@@ -168,7 +183,9 @@ export class Places {
                 const range = ranges.get(id);
                 const isFound = range !== undefined && anchors.place(id, late.reduce(slide, range));
                 this.#unread.delete(id);
-                this.#unsaved[edits.length > MAX_EDITS || !isFound && (!range || !anchors.get(id)?.gone) ? "add" : "delete"](id);
+                this.#unsaved[
+                    edits.length > MAX_EDITS || (!isFound && (!range || !anchors.get(id)?.gone)) ? "add" : "delete"
+                ](id);
             }
         }
     }

@@ -30,7 +30,8 @@ export interface AddOptions extends CommentOptions {
 
 const colorOf = ({ internal }: Comments, opacity: number) =>
     `var(--thalweg-${internal ? "internal, rgb(150 90 255" : "comment, rgb(255 204 0"} / ${opacity}))`;
-const sourceOf = (sources: readonly Comments[], thread: string) => sources.findLast((each) => each.thread(thread)) ?? sources[0]!;
+const sourceOf = (sources: readonly Comments[], thread: string) =>
+    sources.findLast((each) => each.thread(thread)) ?? sources[0]!;
 
 function editorRange(state: EditorState, range: TextRange): TextRange | undefined {
     const [from, to] = [toEditorPosition(state, range.from), toEditorPosition(state, range.to)];
@@ -43,14 +44,29 @@ function decorationsOf(state: EditorState, comments: Comments, thread: string): 
     const range = words && editorRange(state, words);
     const decorations: Decoration[] = [];
     if (range && range.from < range.to) {
-        const attributes = { nodeName: "span", class: `thalweg-comment${comments.internal ? " thalweg-internal" : ""}`, "data-thread": thread,
-            style: `background-color: ${colorOf(comments, 0.3)}` };
+        const attributes = {
+            nodeName: "span",
+            class: `thalweg-comment${comments.internal ? " thalweg-internal" : ""}`,
+            "data-thread": thread,
+            style: `background-color: ${colorOf(comments, 0.3)}`,
+        };
         state.doc.nodesBetween(range.from, range.to, (node, position) => {
             const [from, to] = [Math.max(range.from, position + 1), Math.min(range.to, position + node.nodeSize - 1)];
             if (node.inlineContent && from < to) {
                 decorations.push(Decoration.inline(from, to, attributes, { thread }));
             } else if (node.type.name === "image") {
-                decorations.push(Decoration.node(position, position + node.nodeSize, { ...attributes, nodeName: undefined, style: `box-shadow: 0 0 0 4px ${colorOf(comments, 0.6)}` }, { thread }));
+                decorations.push(
+                    Decoration.node(
+                        position,
+                        position + node.nodeSize,
+                        {
+                            ...attributes,
+                            nodeName: undefined,
+                            style: `box-shadow: 0 0 0 4px ${colorOf(comments, 0.6)}`,
+                        },
+                        { thread },
+                    ),
+                );
             }
             return !node.inlineContent;
         });
@@ -59,21 +75,36 @@ function decorationsOf(state: EditorState, comments: Comments, thread: string): 
 }
 
 /** Returns the decorations with those of some threads on their words, or undefined if they already are. */
-function corrected(state: EditorState, { sources, decorations }: Highlights, threads: ReadonlySet<string>, hidesInternal: boolean): DecorationSet | undefined {
+function corrected(
+    state: EditorState,
+    { sources, decorations }: Highlights,
+    threads: ReadonlySet<string>,
+    hidesInternal: boolean,
+): DecorationSet | undefined {
     const wrong = new Set<string>();
     const added: Decoration[] = [];
     for (const thread of threads) {
         const source = sourceOf(sources, thread);
-        const wanted = source.internal && hidesInternal || isWithdrawn(source) ? [] : decorationsOf(state, source, thread);
-        const shown = wanted.length === 0 ? [] : decorations.find(wanted[0]!.from, wanted.at(-1)!.to, (spec) => spec.thread === thread);
-        if (shown.length === 0 || shown.length !== wanted.length
-            || !shown.every(({ from, to }) => wanted.some((each) => each.from === from && each.to === to))) {
+        const wanted =
+            (source.internal && hidesInternal) || isWithdrawn(source) ? [] : decorationsOf(state, source, thread);
+        const shown =
+            wanted.length === 0
+                ? []
+                : decorations.find(wanted[0]!.from, wanted.at(-1)!.to, (spec) => spec.thread === thread);
+        if (
+            shown.length === 0 ||
+            shown.length !== wanted.length ||
+            !shown.every(({ from, to }) => wanted.some((each) => each.from === from && each.to === to))
+        ) {
             wrong.add(thread);
             added.push(...wanted);
         }
     }
-    const removed = wrong.size === 0 ? [] : decorations.find(undefined, undefined, (spec) => wrong.has(spec.thread as string));
-    return removed.length + added.length === 0 ? undefined : withoutDecorations(decorations, state.doc, removed).add(state.doc, added);
+    const removed =
+        wrong.size === 0 ? [] : decorations.find(undefined, undefined, (spec) => wrong.has(spec.thread as string));
+    return removed.length + added.length === 0
+        ? undefined
+        : withoutDecorations(decorations, state.doc, removed).add(state.doc, added);
 }
 
 /**
@@ -88,23 +119,37 @@ function corrected(state: EditorState, { sources, decorations }: Highlights, thr
 export function commentHighlights({ comments, internal, onSelect }: HighlightOptions): Plugin {
     const anchors = anchorsOf.get(comments);
     if (!anchors) {
-        throw Object.assign(new TypeError(`comments must be an instance of Comments, was ${String(comments)}`), { code: "argument" });
+        throw Object.assign(new TypeError(`comments must be an instance of Comments, was ${String(comments)}`), {
+            code: "argument",
+        });
     }
     /* The threads whose decorations may be wrong. All others follow the steps of the editor. */
     const suspect = new Set<string>();
-    const suspectAll = (source = comments) => anchorsOf.get(source)!.all().forEach(({ id }) => suspect.add(id));
+    const suspectAll = (source = comments) =>
+        anchorsOf
+            .get(source)!
+            .all()
+            .forEach(({ id }) => suspect.add(id));
     const sources = [comments];
     const follow = (decorations: DecorationSet, tr: Transaction) => {
-        tr.mapping.maps.forEach((map, i) => map.forEach((from, to) => {
-            const back = i === 0 ? undefined : tr.mapping.slice(0, i).invert();
-            decorations.find(back?.map(from, -1) ?? from, back?.map(to, 1) ?? to).forEach((each) => suspect.add(threadOf(each)));
-        }));
+        tr.mapping.maps.forEach((map, i) =>
+            map.forEach((from, to) => {
+                const back = i === 0 ? undefined : tr.mapping.slice(0, i).invert();
+                decorations
+                    .find(back?.map(from, -1) ?? from, back?.map(to, 1) ?? to)
+                    .forEach((each) => suspect.add(threadOf(each)));
+            }),
+        );
         return decorations.map(tr.mapping, tr.doc, { onRemove: (spec) => suspect.add(spec.thread as string) });
     };
     const shownIn = ({ state }: EditorView) => key.getState(state)!.decorations;
     const guard = new CompositionGuard(shownIn, (view, removed) => {
         removed.forEach((each) => suspect.add(threadOf(each)));
-        view.dispatch(view.state.tr.setMeta(key, withoutDecorations(shownIn(view), view.state.doc, removed)).setMeta("addToHistory", false));
+        view.dispatch(
+            view.state.tr
+                .setMeta(key, withoutDecorations(shownIn(view), view.state.doc, removed))
+                .setMeta("addToHistory", false),
+        );
     });
     return new Plugin<Highlights>({
         key,
@@ -157,10 +202,12 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
                 }
             };
             const show = (source: Comments, ids: () => string[]) => {
-                stops.push(anchorsOf.get(source)!.listen((threads) => {
-                    threads.forEach((thread) => suspect.add(thread));
-                    schedule();
-                }));
+                stops.push(
+                    anchorsOf.get(source)!.listen((threads) => {
+                        threads.forEach((thread) => suspect.add(thread));
+                        schedule();
+                    }),
+                );
                 suspectAll(source);
                 schedule();
                 stops.push(registerAdapter(view, { source, text: anchors.text, ids, hideInternal }));
@@ -170,10 +217,15 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
                 }
             };
             // Threads may have been deleted while the editor had no view.
-            shownIn(view).find().forEach((each) => suspect.add(threadOf(each)));
+            shownIn(view)
+                .find()
+                .forEach((each) => suspect.add(threadOf(each)));
             show(comments, () => threadsAt(view.state));
             // The code that has made the promise reports its failure.
-            Promise.resolve(internal).then((arrived) => open && arrived && show(sources[1] = arrived, () => []), () => {});
+            Promise.resolve(internal).then(
+                (arrived) => open && arrived && show((sources[1] = arrived), () => []),
+                () => {},
+            );
             return {
                 update() {
                     schedule();
@@ -226,7 +278,11 @@ export function selectThread(threadId: string): Command {
             const highlight = dispatch && view?.dom.querySelector(`[data-thread="${CSS.escape(threadId)}"]`);
             highlight?.scrollIntoView({ block: "nearest" });
         } else if (range) {
-            dispatch?.(state.tr.setSelection(TextSelection.between(state.doc.resolve(range.from), state.doc.resolve(range.to))).scrollIntoView());
+            dispatch?.(
+                state.tr
+                    .setSelection(TextSelection.between(state.doc.resolve(range.from), state.doc.resolve(range.to)))
+                    .scrollIntoView(),
+            );
         }
         return range !== undefined;
     };

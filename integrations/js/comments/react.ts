@@ -10,7 +10,11 @@ import { threadsStore } from "./threads.js";
  * Returns the threads of a text, and renders the component again when they or the right to comment change. Typing does not
  * render it. `comments` stays the same object while the options have the same values.
  */
-export function useComments(options: CommentsOptions): { readonly comments: Comments; readonly threads: readonly Thread[]; readonly canComment: boolean } {
+export function useComments(options: CommentsOptions): {
+    readonly comments: Comments;
+    readonly threads: readonly Thread[];
+    readonly canComment: boolean;
+} {
     const { container, text, user, part } = options;
     return useStore(useMemo(() => threadsStore(options), [container, text, user?.id, user?.name, part]));
 }

@@ -54,7 +54,13 @@ function stepsOf({ sequenceNumber: point, changes }: StoredEdit, url: string): S
  * @param edits those of the shared document since the earliest place
  * @param present the characters of the text after them
  */
-export async function replay(store: Pick<Store, "thread">, url: string, places: ReadonlyMap<string, Place>, edits: readonly StoredEdit[], present: string): Promise<Map<string, TextRange>> {
+export async function replay(
+    store: Pick<Store, "thread">,
+    url: string,
+    places: ReadonlyMap<string, Place>,
+    edits: readonly StoredEdit[],
+    present: string,
+): Promise<Map<string, TextRange>> {
     const steps = edits.flatMap((edit) => stepsOf(edit, url));
     const earlier = new Characters([{ insert: present }]);
     steps.toReversed().forEach(({ backward }) => earlier.apply(replacementsOf(backward)));

@@ -38,7 +38,10 @@ export class Rows {
     #types: Record<string, { readonly object?: Record<string, { readonly kind: string }> }> | undefined;
     readonly #view;
 
-    constructor(private readonly tree: SharedTree, changed: () => void) {
+    constructor(
+        private readonly tree: SharedTree,
+        changed: () => void,
+    ) {
         this.#view = tree.view();
         tree.on("schemaChanged", () => (this.#types = undefined));
         watch(tree, changed);
@@ -50,9 +53,11 @@ export class Rows {
 
     #identifiers(node: Node): string[] {
         const { kind, identifier, info } = schemaOf(node);
-        this.#types ??= (this.tree.storedSchema as { nodes?: object }).nodes as never ?? {};
-        const fields = kind !== "object" ? {} : info ?? this.#types[identifier]?.object ?? {};
-        return Object.entries(fields).filter(([, field]) => field?.kind?.toLowerCase() === "identifier").map(([name]) => node[name] as string);
+        this.#types ??= ((this.tree.storedSchema as { nodes?: object }).nodes as never) ?? {};
+        const fields = kind !== "object" ? {} : (info ?? this.#types[identifier]?.object ?? {});
+        return Object.entries(fields)
+            .filter(([, field]) => field?.kind?.toLowerCase() === "identifier")
+            .map(([name]) => node[name] as string);
     }
 
     /**
@@ -63,7 +68,12 @@ export class Rows {
         const names = field === "" ? [] : field.split(".");
         // A name with points leads through objects, which can have identifiers of their own.
         let owner = node;
-        while (names.length > 0 && isNode(owner[names[0]!]) && !Array.isArray(owner[names[0]!]) && schemaOf(owner).kind === "object") {
+        while (
+            names.length > 0 &&
+            isNode(owner[names[0]!]) &&
+            !Array.isArray(owner[names[0]!]) &&
+            schemaOf(owner).kind === "object"
+        ) {
             owner = owner[names.shift()!] as Node;
         }
         const keys = names.map((name, i) => (i === 0 ? storedKey(owner, name) : name));
@@ -72,14 +82,19 @@ export class Rows {
             const [id] = this.#identifiers(at);
             const { parent, key } = placeOf(at);
             const root = this.#root;
-            if (id !== undefined || !parent && isNode(root) && schemaOf(root).identifier === schemaOf(at).identifier) {
+            if (
+                id !== undefined ||
+                (!parent && isNode(root) && schemaOf(root).identifier === schemaOf(at).identifier)
+            ) {
                 places.push({ node: id ?? "", field: keys.join(".") });
             }
             if (!parent || typeof key === "number") {
                 if (places.length > 0) {
                     return places;
                 }
-                throw invalid(`a node that is in an array or was removed needs a field of the type identifier for comments, but ${schemaOf(at).identifier} has none`);
+                throw invalid(
+                    `a node that is in an array or was removed needs a field of the type identifier for comments, but ${schemaOf(at).identifier} has none`,
+                );
             }
             keys.unshift(storedKey(parent, key!));
             at = parent;
@@ -102,7 +117,9 @@ export class Rows {
             for (const node of this.#changed) {
                 this.#changed.delete(node);
                 const { kind } = schemaOf(node);
-                (kind === "object" ? Object.values(node) : [...(node as unknown as Set<unknown>).values()]).forEach((child) => this.#add(child));
+                (kind === "object" ? Object.values(node) : [...(node as unknown as Set<unknown>).values()]).forEach(
+                    (child) => this.#add(child),
+                );
             }
         }
         return isFound();
@@ -110,9 +127,12 @@ export class Rows {
 
     #add(node: unknown): void {
         if (isNode(node) && !this.#watched.has(node)) {
-            this.#watched.set(node, watch(node as unknown as TreeNode, () => this.#changed.add(node), "nodeChanged"));
+            this.#watched.set(
+                node,
+                watch(node as unknown as TreeNode, () => this.#changed.add(node), "nodeChanged"),
+            );
             this.#changed.add(node);
-            this.#identifiers(node).forEach((id) => this.#byId.set(id, [...this.#byId.get(id) ?? [], node]));
+            this.#identifiers(node).forEach((id) => this.#byId.set(id, [...(this.#byId.get(id) ?? []), node]));
         }
     }
 }

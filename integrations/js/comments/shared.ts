@@ -28,18 +28,25 @@ export function isWithdrawn(comments: object): boolean {
 }
 
 /** Keeps internal threads and their highlights off paper, also in a page without the stylesheet of the elements. */
-export const INTERNAL_NOT_PRINTED = "@media print { .thalweg-internal:not([data-thalweg-print-internal] *) { background: none !important; box-shadow: none !important }"
-    + " thalweg-threads [data-internal]:not([data-thalweg-print-internal] *) { display: none !important } }";
+export const INTERNAL_NOT_PRINTED =
+    "@media print { .thalweg-internal:not([data-thalweg-print-internal] *) { background: none !important; box-shadow: none !important }" +
+    " thalweg-threads [data-internal]:not([data-thalweg-print-internal] *) { display: none !important } }";
 
 /** For each `Comments`, what adds a thread whose id has a prefix. Suggestions find their threads by it. */
-export const addersOf = new WeakMap<object, (range: TextRange, body: string, prefix: string, options: CommentOptions, suggestion: JsonValue) => string>();
+export const addersOf = new WeakMap<
+    object,
+    (range: TextRange, body: string, prefix: string, options: CommentOptions, suggestion: JsonValue) => string
+>();
 
 /**
  * Returns who writes comments and suggestions now. The service checks the name against the token, in which it can change.
  *
  * @param given the option `user`. It keeps its name if the token is another user's, or has no name but the id
  */
-export function authorIn(container: { readonly user?: { readonly [name: string]: unknown } }, given?: Author): Author | undefined {
+export function authorIn(
+    container: { readonly user?: { readonly [name: string]: unknown } },
+    given?: Author,
+): Author | undefined {
     const { id, name } = container.user ?? {};
     const user = typeof id === "string" && id !== "" ? { id, name: typeof name === "string" ? name : id } : undefined;
     return !given || (user?.id === given.id && user.name !== user.id) ? user : given;

@@ -54,7 +54,8 @@ const textOf = (thread: StoredThread) => (firstOf(thread).text.startsWith(TARGET
 
 export const compareIds = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
 
-const COMMENT = /^string,string,string,number,(number|undefined),number,string,string,(string,string|undefined,undefined)$/;
+const COMMENT =
+    /^string,string,string,number,(number|undefined),number,string,string,(string,string|undefined,undefined)$/;
 
 /* Other programs can store anything. */
 function typesOf(value: JsonValue | undefined, ...names: string[]): string {
@@ -62,11 +63,16 @@ function typesOf(value: JsonValue | undefined, ...names: string[]): string {
 }
 
 const asComment = (value: JsonValue | undefined) =>
-    (COMMENT.test(typesOf(value, "author", "name", "body", "created", "edited", "order", "text", "quote", "before", "after"))
-        ? value as unknown as StoredComment : undefined);
+    COMMENT.test(
+        typesOf(value, "author", "name", "body", "created", "edited", "order", "text", "quote", "before", "after"),
+    )
+        ? (value as unknown as StoredComment)
+        : undefined;
 
 const asResolution = (value: JsonValue | undefined) =>
-    (typesOf(value, "author", "name", "time") === "string,string,number" ? value as unknown as StoredResolution : undefined);
+    typesOf(value, "author", "name", "time") === "string,string,number"
+        ? (value as unknown as StoredResolution)
+        : undefined;
 
 export class Store {
     readonly #comments = new Map<string, Map<string, StoredComment>>();
@@ -78,7 +84,9 @@ export class Store {
         map.entries().forEach(([key, value]) => this.#read(key, value));
         map.on("valueChanged", ({ key }) => this.#read(key, map.get(key)));
         map.on("clear", () => {
-            const keys = [...this.#comments].flatMap(([threadId, comments]) => [...comments.keys()].map((id) => `${threadId}/${id}`));
+            const keys = [...this.#comments].flatMap(([threadId, comments]) =>
+                [...comments.keys()].map((id) => `${threadId}/${id}`),
+            );
             // Pending entries stay, and a rollback brings others back.
             new Set([...keys, ...map.keys()]).forEach((key) => this.#read(key, map.get(key)));
         });
@@ -123,7 +131,9 @@ export class Store {
             return;
         }
         const thread = {
-            comments: [...comments].toSorted(([a, one], [b, other]) => one.order - other.order || one.created - other.created || compareIds(a, b)),
+            comments: [...comments].toSorted(
+                ([a, one], [b, other]) => one.order - other.order || one.created - other.created || compareIds(a, b),
+            ),
             resolved: asResolution(this.map.get(threadId)),
         };
         const text = textOf(thread);

@@ -17,7 +17,8 @@ export interface Targeted {
 
 /** Returns the member `text` of the comments on a target. */
 export const pathOf = ({ part, node, field }: ThreadTarget): string =>
-    TARGETS + [part, node, field].map((each) => encodeURIComponent(each.replaceAll(/\p{Surrogate}/gu, "\ufffd"))).join("/");
+    TARGETS +
+    [part, node, field].map((each) => encodeURIComponent(each.replaceAll(/\p{Surrogate}/gu, "\ufffd"))).join("/");
 
 /** Returns the target in the member `text` of a comment. */
 export function parse(path: string): ThreadTarget | undefined {
@@ -46,7 +47,11 @@ export class Targets {
     #reported: string;
     #scheduled = false;
 
-    constructor(readonly container: CommentedContainer, readonly part: string, readonly store: Store) {
+    constructor(
+        readonly container: CommentedContainer,
+        readonly part: string,
+        readonly store: Store,
+    ) {
         this.#stale = new Set(store.threadIds(TARGETS));
         this.#reported = this.#state;
         store.listen(TARGETS, (id) => {
@@ -79,8 +84,11 @@ export class Targets {
     /** Returns the threads of a target and its fields, or else all. */
     all(target?: ThreadTarget): Targeted[] {
         this.#update();
-        return !target ? [...this.#byId.values()] : [...this.#byOwner.get(ownerOf(target)) ?? []]
-            .filter((each) => target.field === "" || `${each.target.field}.`.startsWith(`${target.field}.`));
+        return !target
+            ? [...this.#byId.values()]
+            : [...(this.#byOwner.get(ownerOf(target)) ?? [])].filter(
+                  (each) => target.field === "" || `${each.target.field}.`.startsWith(`${target.field}.`),
+              );
     }
 
     /** Adds a listener, which is called in a microtask. */
@@ -93,31 +101,53 @@ export class Targets {
 
     /** Returns the forms in which a target can be stored. The first is that of a new thread. */
     resolve(target: Target): ThreadTarget[] {
-        if (typeof target !== "object" || target === null || isNode(target) || "from" in target || typeof (target.field ?? "") !== "string"
-            || "node" in target && target.node == null) {
-            throw invalid("without the option text, a thread needs a target: { node, field }, { node }, or {} for the document");
+        if (
+            typeof target !== "object" ||
+            target === null ||
+            isNode(target) ||
+            "from" in target ||
+            typeof (target.field ?? "") !== "string" ||
+            ("node" in target && target.node == null)
+        ) {
+            throw invalid(
+                "without the option text, a thread needs a target: { node, field }, { node }, or {} for the document",
+            );
         }
         const { node = "", field = "" } = target;
         if (typeof node === "string" && !target.part && node + field === "") {
             return [{ part: "", node, field }];
         }
         const parts = this.#parts;
-        const part = typeof node === "string" ? target.part : isNode(node) ? partOf(parts, node) : Object.keys(parts).find((name) => parts[name] === node);
+        const part =
+            typeof node === "string"
+                ? target.part
+                : isNode(node)
+                  ? partOf(parts, node)
+                  : Object.keys(parts).find((name) => parts[name] === node);
         if (part === undefined || !Object.hasOwn(parts, part)) {
-            throw invalid(typeof node === "string" ? `the part of a target must be an initial object, was ${String(part)}`
-                : "the node of a target must be an initial object, or a node in one that is a tree");
+            throw invalid(
+                typeof node === "string"
+                    ? `the part of a target must be an initial object, was ${String(part)}`
+                    : "the node of a target must be an initial object, or a node in one that is a tree",
+            );
         }
-        return isNode(node) ? this.#rowsOf(part)!.locate(node, field).map((place) => ({ part, ...place }))
+        return isNode(node)
+            ? this.#rowsOf(part)!
+                  .locate(node, field)
+                  .map((place) => ({ part, ...place }))
             : [{ part, node: typeof node === "string" ? node : "", field }];
     }
 
     #rowsOf(part: string): Rows | undefined {
         const tree = this.#rows.has(part) ? undefined : this.#parts[part];
         if (tree && "viewWith" in tree) {
-            this.#rows.set(part, new Rows(tree as unknown as SharedTree, () => {
-                this.#rowsChanged = true;
-                this.#schedule();
-            }));
+            this.#rows.set(
+                part,
+                new Rows(tree as unknown as SharedTree, () => {
+                    this.#rowsChanged = true;
+                    this.#schedule();
+                }),
+            );
         }
         return this.#rows.get(part);
     }
@@ -138,7 +168,10 @@ export class Targets {
             if (target) {
                 const thread = { id, target, gone: this.#isGone(target) };
                 this.#byId.set(id, thread);
-                this.#byOwner.set(ownerOf(target), (this.#byOwner.get(ownerOf(target)) ?? new Set<Targeted>()).add(thread));
+                this.#byOwner.set(
+                    ownerOf(target),
+                    (this.#byOwner.get(ownerOf(target)) ?? new Set<Targeted>()).add(thread),
+                );
             }
         }
         this.#stale.clear();

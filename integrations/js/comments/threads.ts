@@ -10,7 +10,9 @@ export interface Threads {
 
 export function threadsStore(options: CommentsOptions): Store<Threads> {
     const comments = new Comments(options);
-    return storeOf((changed) => comments.on("changed", changed),
+    return storeOf(
+        (changed) => comments.on("changed", changed),
         () => ({ comments, threads: comments.threads(), canComment: comments.canComment }),
-        (one, other) => one.threads === other.threads && one.canComment === other.canComment);
+        (one, other) => one.threads === other.threads && one.canComment === other.canComment,
+    );
 }

@@ -33,7 +33,13 @@ export const CommentHighlights = Extension.create<HighlightOptions>({
     },
 
     addCommands: () => ({
-        addComment: (body, options) => ({ state, dispatch }) => addComment(body, options)(state, dispatch),
-        selectThread: (threadId) => ({ state, dispatch, view }) => selectThread(threadId)(state, dispatch, view),
+        addComment:
+            (body, options) =>
+            ({ state, dispatch }) =>
+                addComment(body, options)(state, dispatch),
+        selectThread:
+            (threadId) =>
+            ({ state, dispatch, view }) =>
+                selectThread(threadId)(state, dispatch, view),
     }),
 });

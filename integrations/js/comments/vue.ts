@@ -8,6 +8,8 @@ import { threadsStore, type Threads } from "./threads.js";
 export type { Threads };
 
 /** Returns the threads of a text. They change with the comments and with the right to comment, but not with typing. */
-export function useComments<O extends CommentsOptions | undefined>(options: MaybeRefOrGetter<O>): ComputedRef<Threads | Missing<O>> {
+export function useComments<O extends CommentsOptions | undefined>(
+    options: MaybeRefOrGetter<O>,
+): ComputedRef<Threads | Missing<O>> {
     return useStore(options, threadsStore);
 }

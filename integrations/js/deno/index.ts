@@ -66,7 +66,8 @@ export async function createService(options: ServiceOptions): Promise<Service> {
             }
             return isSocket(request, url) ? accept(hub, request, url) : hub.fetch(request, url.pathname);
         },
-        deleteDocument: async (tenant, name) => wasDeleted(open ? await hub.deleteDocument(tenant, name) : error(503, CLOSED)),
+        deleteDocument: async (tenant, name) =>
+            wasDeleted(open ? await hub.deleteDocument(tenant, name) : error(503, CLOSED)),
         close() {
             open = false;
             hub.reset(CLOSED);
@@ -85,8 +86,11 @@ function accept(hub: Hub, request: Request, url: URL): Response {
     };
     socket.binaryType = "arraybuffer";
     socket.addEventListener("open", () => {
-        const client = hub.connect(url.searchParams.get("peer_id") ?? "", "",
-            { ...hubSocket(socket), sendText: sendOrClose, sendBytes: sendOrClose });
+        const client = hub.connect(url.searchParams.get("peer_id") ?? "", "", {
+            ...hubSocket(socket),
+            sendText: sendOrClose,
+            sendBytes: sendOrClose,
+        });
         socket.addEventListener("message", (event: MessageEvent<string | ArrayBuffer>) => client.received(event.data));
         socket.addEventListener("close", client.closed);
     });

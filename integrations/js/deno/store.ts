@@ -13,8 +13,10 @@ interface AtomicOperation {
 
 /** The methods of `Deno.Kv` that the service uses. */
 export interface Kv {
-    list(selector: { start: Key; end: Key }, options: { limit: number; batchSize: number }):
-        AsyncIterable<{ key: readonly unknown[]; value: unknown; versionstamp: string }>;
+    list(
+        selector: { start: Key; end: Key },
+        options: { limit: number; batchSize: number },
+    ): AsyncIterable<{ key: readonly unknown[]; value: unknown; versionstamp: string }>;
     atomic(): AtomicOperation;
     /** Without it, the service polls. */
     watch?(keys: Key[]): ReturnType<WatchKeys>;
@@ -53,27 +55,39 @@ export function kvStore(kv: Kv, pollInterval?: number): Store {
             const group = waiting.splice(0, groupSize(waiting));
             const result = write(kv, group);
             // If a condition was not met, nothing was written, and only single commits show which one it was.
-            const separately = await result.then((done) => !done && group.length > 1, () => false);
+            const separately = await result.then(
+                (done) => !done && group.length > 1,
+                () => false,
+            );
             group.forEach((commit) => commit.settle(separately ? write(kv, [commit]) : result));
         }
         writing = false;
     };
     return {
-        list: (from, to, limit) => whenUnlocked(async () => {
-            const entries = [];
-            for await (const entry of kv.list({ start: [PREFIX, from], end: [PREFIX, to] }, { limit, batchSize: limit })) {
-                entries.push({ key: entry.key[1] as string, value: entry.value as Uint8Array, stamp: entry.versionstamp });
-                watcher?.found(entry.key[1] as string, entry.versionstamp);
-            }
-            return entries;
-        }),
+        list: (from, to, limit) =>
+            whenUnlocked(async () => {
+                const entries = [];
+                for await (const entry of kv.list(
+                    { start: [PREFIX, from], end: [PREFIX, to] },
+                    { limit, batchSize: limit },
+                )) {
+                    entries.push({
+                        key: entry.key[1] as string,
+                        value: entry.value as Uint8Array,
+                        stamp: entry.versionstamp,
+                    });
+                    watcher?.found(entry.key[1] as string, entry.versionstamp);
+                }
+                return entries;
+            }),
         watch: watcher?.watch ?? polling(pollInterval),
-        commit: (key, stamp, values, deletions) => new Promise((settle) => {
-            waiting.push({ key, stamp, values, deletions, settle });
-            if (!writing) {
-                void writeWaiting();
-            }
-        }),
+        commit: (key, stamp, values, deletions) =>
+            new Promise((settle) => {
+                waiting.push({ key, stamp, values, deletions, settle });
+                if (!writing) {
+                    void writeWaiting();
+                }
+            }),
     };
 }
 
@@ -88,7 +102,12 @@ function groupSize(commits: Commit[]): number {
         // Of two commits with a condition on the same key, only one may succeed.
         const conflicts = key !== "" && checked.has(key);
         checked.add(key);
-        return conflicts || checked.size - (checked.has("") ? 1 : 0) > GROUP_CHECKS || changes > GROUP_CHANGES || bytes > GROUP_BYTES;
+        return (
+            conflicts ||
+            checked.size - (checked.has("") ? 1 : 0) > GROUP_CHECKS ||
+            changes > GROUP_CHANGES ||
+            bytes > GROUP_BYTES
+        );
     });
     return end < 0 ? commits.length : Math.max(1, end);
 }

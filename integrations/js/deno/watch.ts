@@ -41,7 +41,12 @@ export class KeyWatcher {
     }
 
     readonly watch: Watch = (keys, changed) => {
-        const watched: Watched = { keys, stamps: [], changed, stopPolling: this.#polls ? polling()(keys, changed) : undefined };
+        const watched: Watched = {
+            keys,
+            stamps: [],
+            changed,
+            stopPolling: this.#polls ? polling()(keys, changed) : undefined,
+        };
         keys.forEach((key) => this.#watched.set(key, watched));
         let reader: ReadableStreamDefaultReader<readonly { versionstamp: string | null }[]> | undefined;
         let reopening: ReturnType<typeof setTimeout> | undefined;
@@ -76,7 +81,8 @@ export class KeyWatcher {
     /** Compares an entry that was read with what the database has reported. */
     found(key: string, stamp: string): void {
         const watched = this.#polls ? undefined : this.#watched.get(key);
-        const isUnreported = (): boolean => watched !== undefined && (watched.stamps[watched.keys.indexOf(key)] ?? stamp) < stamp;
+        const isUnreported = (): boolean =>
+            watched !== undefined && (watched.stamps[watched.keys.indexOf(key)] ?? stamp) < stamp;
         if (watched !== undefined && isUnreported()) {
             setTimeout(() => this.#isActive(watched) && isUnreported() && this.#poll(), REPORTED_WITHIN);
         }
@@ -89,7 +95,9 @@ export class KeyWatcher {
     #poll(): void {
         if (!this.#polls) {
             this.#polls = true;
-            console.warn("The database does not report the changes of other processes, so Thalweg polls it. Set pollInterval to do that from the start.");
+            console.warn(
+                "The database does not report the changes of other processes, so Thalweg polls it. Set pollInterval to do that from the start.",
+            );
             this.#watched.forEach((watched) => (watched.stopPolling ??= polling()(watched.keys, watched.changed)));
         }
     }

@@ -26,7 +26,8 @@ function sharedOf(container: Container): Shared {
     return shared.get(container)!;
 }
 
-const once = <T>(made: Map<string, T>, key: string, make: () => T): T => made.get(key) ?? made.set(key, make()).get(key)!;
+const once = <T>(made: Map<string, T>, key: string, make: () => T): T =>
+    made.get(key) ?? made.set(key, make()).get(key)!;
 
 /* It has these members once it is defined. */
 type Editor = Element & { readonly dom?: Node; readonly text?: string };
@@ -46,12 +47,21 @@ export class Bindings {
      * @param value undefined while the form belongs to another release. Then only the editors are bound, so that users can copy their texts
      * @param modules those that have been loaded
      */
-    constructor(private readonly host: Element, readonly container: Container, readonly value: FormValue | undefined, private readonly modules: Partial<Modules>) {}
+    constructor(
+        private readonly host: Element,
+        readonly container: Container,
+        readonly value: FormValue | undefined,
+        private readonly modules: Partial<Modules>,
+    ) {}
 
     /** Binds the descendants that the element has now. */
     update(): void {
         listUnsentComments(this.container, detailsOf(this.container).link.comments);
-        if ([...this.#forms.keys(), ...this.#elements].some((each) => this.host.contains(each) && !each.hasAttribute(LIVE))) {
+        if (
+            [...this.#forms.keys(), ...this.#elements].some(
+                (each) => this.host.contains(each) && !each.hasAttribute(LIVE),
+            )
+        ) {
             this.#recoverFromMorph();
         }
         this.#elements.forEach((each) => this.host.contains(each) || this.#elements.delete(each));
@@ -66,7 +76,11 @@ export class Bindings {
 
     end(): void {
         [...this.#forms.keys()].forEach((each) => this.#unbind(each));
-        this.#elements.forEach((each) => Object.assign(each, { container: undefined, comments: undefined, suggestions: undefined }).removeAttribute(LIVE));
+        this.#elements.forEach((each) =>
+            Object.assign(each, { container: undefined, comments: undefined, suggestions: undefined }).removeAttribute(
+                LIVE,
+            ),
+        );
         this.#elements.clear();
     }
 
@@ -74,7 +88,9 @@ export class Bindings {
     #recoverFromMorph(): void {
         [...this.#forms.keys()].filter((each) => !each.hasAttribute(LIVE)).forEach((each) => this.#unbind(each));
         const statuses = [...document.querySelectorAll("thalweg-status:not([data-thalweg-state])")];
-        new Set([...this.#elements, ...statuses]).forEach((each) => each.isConnected && !each.hasAttribute(LIVE) && restart(each));
+        new Set([...this.#elements, ...statuses]).forEach(
+            (each) => each.isConnected && !each.hasAttribute(LIVE) && restart(each),
+        );
     }
 
     #unbind(element: Element): void {
@@ -90,20 +106,36 @@ export class Bindings {
     #comments(name: string): Comments | undefined {
         const { container } = this;
         const module = detailsOf(container).link.comments ? this.modules["comments/index.js"] : undefined;
-        return module && once(sharedOf(container).comments, name, () => new module.Comments({ container, ...name && { text: this.#text(name) } }));
+        return (
+            module &&
+            once(
+                sharedOf(container).comments,
+                name,
+                () => new module.Comments({ container, ...(name && { text: this.#text(name) }) }),
+            )
+        );
     }
 
     #suggestions(name: string): Suggestions | undefined {
         const { container } = this;
         const module = detailsOf(container).link.comments ? this.modules["suggestions/index.js"] : undefined;
-        return module && once(sharedOf(container).suggestions, name, () => new module.Suggestions({ container, text: this.#text(name) }));
+        return (
+            module &&
+            once(
+                sharedOf(container).suggestions,
+                name,
+                () => new module.Suggestions({ container, text: this.#text(name) }),
+            )
+        );
     }
 
     #bindForms(value: FormValue): void {
         const { host, container } = this;
         const { link } = detailsOf(container);
-        const texts = own<HTMLTextAreaElement>(host, ":is(textarea, input):not([type=hidden], [data-unbound], [data-rows] *, [data-new-row] *)")
-            .filter((each) => link.text.includes(each.name) && isInForm(host, each));
+        const texts = own<HTMLTextAreaElement>(
+            host,
+            ":is(textarea, input):not([type=hidden], [data-unbound], [data-rows] *, [data-new-row] *)",
+        ).filter((each) => link.text.includes(each.name) && isInForm(host, each));
         const forms = own<HTMLFormElement>(host, FORMS);
         const comments = this.#comments("");
         const wanted = new Set<Element>([...texts, ...forms]);
@@ -115,8 +147,14 @@ export class Bindings {
             }
         };
         // Texts come first, so that their forms leave them alone.
-        texts.forEach((each) => bind(each, ({ bindInput }) => bindInput(each, { container, text: this.#text(each.name) })));
-        forms.forEach((each) => bind(each, ({ bindForm }) => bindForm(each, { container, value, comments, irreversible: link.irreversible })));
+        texts.forEach((each) =>
+            bind(each, ({ bindInput }) => bindInput(each, { container, text: this.#text(each.name) })),
+        );
+        forms.forEach((each) =>
+            bind(each, ({ bindForm }) =>
+                bindForm(each, { container, value, comments, irreversible: link.irreversible }),
+            ),
+        );
     }
 
     #give(element: Element, properties: object): void {
@@ -128,16 +166,29 @@ export class Bindings {
         const { host, container } = this;
         const { link } = detailsOf(container);
         const editors = own<Editor>(host, "thalweg-editor")
-            .filter((editor) => editor.dom !== undefined || this.#warn("thalweg-editor is not bound until the page imports thalweg/editor"))
-            .filter((editor) => link.html.includes(textOf(editor))
-                || this.#warn(`thalweg-editor is not bound: its text must be one of the link's HTML columns (${link.html.join(", ")}), was "${textOf(editor)}"`));
+            .filter(
+                (editor) =>
+                    editor.dom !== undefined ||
+                    this.#warn("thalweg-editor is not bound until the page imports thalweg/editor"),
+            )
+            .filter(
+                (editor) =>
+                    link.html.includes(textOf(editor)) ||
+                    this.#warn(
+                        `thalweg-editor is not bound: its text must be one of the link's HTML columns (${link.html.join(", ")}), was "${textOf(editor)}"`,
+                    ),
+            );
         for (const editor of editors) {
             // A swap has replaced the children of a running editor.
             if (!editor.contains(editor.dom!)) {
                 restart(editor);
             }
             editor.toggleAttribute("data-thalweg-outdated", !this.value);
-            this.#give(editor, { container, comments: this.#comments(textOf(editor)), suggestions: this.#suggestions(textOf(editor)) });
+            this.#give(editor, {
+                container,
+                comments: this.#comments(textOf(editor)),
+                suggestions: this.#suggestions(textOf(editor)),
+            });
         }
         return editors;
     }
@@ -149,8 +200,12 @@ export class Bindings {
         own(host, "thalweg-history").forEach((each) => this.#give(each, { client, container }));
         for (const threads of own(host, "thalweg-threads")) {
             if (link.comments) {
-                this.#give(threads, { editors, form: own(host, FORMS)[0], comments: ["", ...link.text, ...link.html].map((name) => this.#comments(name)),
-                    suggestions: editors[0] && this.#suggestions(textOf(editors[0])) });
+                this.#give(threads, {
+                    editors,
+                    form: own(host, FORMS)[0],
+                    comments: ["", ...link.text, ...link.html].map((name) => this.#comments(name)),
+                    suggestions: editors[0] && this.#suggestions(textOf(editors[0])),
+                });
             } else {
                 this.#warn('thalweg-threads is not bound: the document\'s type needs Comments.in(parts, "comments")');
             }
@@ -159,10 +214,15 @@ export class Bindings {
 
     #warnOfOtherControls(): void {
         const { fields, text } = detailsOf(this.container).link;
-        for (const control of own<Control>(this.host, ":is(input, textarea, select)[name]:not([type=hidden], [data-unbound], [data-unbound] *)")) {
+        for (const control of own<Control>(
+            this.host,
+            ":is(input, textarea, select)[name]:not([type=hidden], [data-unbound], [data-unbound] *)",
+        )) {
             if (!isInForm(this.host, control) && [...fields, ...text].includes(control.name.split(".")[0]!)) {
-                this.#warn(`Thalweg does not save the control "${control.name}", because it is not in a form with method="dialog" inside thalweg-document. `
-                    + "If that is intended, add data-unbound.");
+                this.#warn(
+                    `Thalweg does not save the control "${control.name}", because it is not in a form with method="dialog" inside thalweg-document. ` +
+                        "If that is intended, add data-unbound.",
+                );
             }
         }
     }

@@ -21,30 +21,48 @@ function take(url: string, headers: Headers): Promise<Response | undefined> | un
 
 /* Both sides are only compared, so they need not be decoded as UTF-8. */
 function readerOf(token: string): string {
-    const { tenantId, user } = JSON.parse(atob(token.split(".")[1]!.replace(/-/g, "+").replace(/_/g, "/"))) as { tenantId: string; user: { id: string } };
+    const { tenantId, user } = JSON.parse(atob(token.split(".")[1]!.replace(/-/g, "+").replace(/_/g, "/"))) as {
+        tenantId: string;
+        user: { id: string };
+    };
     return btoa(`${tenantId}\n${user.id}`);
 }
 
 /** Offers the contents to the client that opens the document with the granted token. If anything fails, that client loads as usual. */
-export function preloadContents(name: string, tenant: string | undefined, granted: Promise<{ readonly token: string }>): void {
+export function preloadContents(
+    name: string,
+    tenant: string | undefined,
+    granted: Promise<{ readonly token: string }>,
+): void {
     const backend = starterPath();
     // A page of another origin could not read the header of the response.
     if (!isOfPage(backend) || isUnattended()) {
         return;
     }
     const signal = AbortSignal.timeout(USABLE_MILLIS);
-    const received = send(`${backend}/token?${new URLSearchParams({ document: name, ...tenant && { tenant }, contents: "1" })}`,
-        { headers: JSON_HEADERS, redirect: "manual", cache: "no-store", signal })
-        .then(async (response) => ({ reader: response.headers.get("Thalweg-Reader"), body: await response.arrayBuffer() }));
+    const received = send(
+        `${backend}/token?${new URLSearchParams({ document: name, ...(tenant && { tenant }), contents: "1" })}`,
+        { headers: JSON_HEADERS, redirect: "manual", cache: "no-store", signal },
+    ).then(async (response) => ({
+        reader: response.headers.get("Thalweg-Reader"),
+        body: await response.arrayBuffer(),
+    }));
     received.catch(() => {});
     Reflect.set(globalThis, Symbol.for("thalweg.preloaded"), take);
-    granted.then(({ token }) => {
-        // The header is missing if the application has its own route, and differs if the login has changed between the requests.
-        const response = () => received.then(({ reader, body }) => (!signal.aborted && reader === readerOf(token) ? new Response(body) : undefined))
-            .catch(() => undefined);
-        if (!signal.aborted) {
-            preloaded.set(token, response);
-            signal.addEventListener("abort", () => preloaded.get(token) === response && preloaded.delete(token));
-        }
-    }, () => {});
+    granted.then(
+        ({ token }) => {
+            // The header is missing if the application has its own route, and differs if the login has changed between the requests.
+            const response = () =>
+                received
+                    .then(({ reader, body }) =>
+                        !signal.aborted && reader === readerOf(token) ? new Response(body) : undefined,
+                    )
+                    .catch(() => undefined);
+            if (!signal.aborted) {
+                preloaded.set(token, response);
+                signal.addEventListener("abort", () => preloaded.get(token) === response && preloaded.delete(token));
+            }
+        },
+        () => {},
+    );
 }

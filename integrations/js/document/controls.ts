@@ -12,20 +12,29 @@ export const LIVE = "data-thalweg-live";
 
 const BLOCKED = "data-thalweg-blocked";
 /* Users must still be able to leave a dialog. */
-const CANCEL = `:is([formnovalidate], [type=reset], :is(${DIALOG}) [type=button])`
-    + ":not([data-thalweg-save], [data-set], [data-add], [data-remove], [data-move])";
+const CANCEL =
+    `:is([formnovalidate], [type=reset], :is(${DIALOG}) [type=button])` +
+    ":not([data-thalweg-save], [data-set], [data-add], [data-remove], [data-move])";
 const FAILURE = "data-thalweg-failure";
 /* The messages of the elements are in a module, which may be what has failed. */
 const TEXTS = {
-    en: { old: "This browser is too old to edit here.", failed: "Editing could not be started. Please reload the page." },
-    de: { old: "Dieser Browser ist zu alt, um hier zu bearbeiten.", failed: "Die Bearbeitung konnte nicht gestartet werden. Bitte laden Sie die Seite neu." },
+    en: {
+        old: "This browser is too old to edit here.",
+        failed: "Editing could not be started. Please reload the page.",
+    },
+    de: {
+        old: "Dieser Browser ist zu alt, um hier zu bearbeiten.",
+        failed: "Die Bearbeitung konnte nicht gestartet werden. Bitte laden Sie die Seite neu.",
+    },
 };
 
 export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement | HTMLButtonElement;
 
 /** Returns the descendants that match a selector, except those inside Thalweg's elements and inside other documents. */
 export const own = <E extends Element>(host: Element, selector: string): E[] =>
-    [...host.querySelectorAll<E>(selector)].filter((each) => each.parentElement!.closest(`thalweg-document, ${ELEMENTS}`) === host);
+    [...host.querySelectorAll<E>(selector)].filter(
+        (each) => each.parentElement!.closest(`thalweg-document, ${ELEMENTS}`) === host,
+    );
 
 /** Returns whether a control belongs to a form that is bound, or will be. */
 export function isInForm(host: Element, control: Control): boolean {
@@ -73,7 +82,8 @@ export function keepingRows(host: Element, unbind: () => void): void {
 export function showFailure(host: Element, reason: "old" | "failed"): void {
     const note = document.createElement("p");
     note.className = "thalweg-error";
-    note.textContent = TEXTS[/^de\b|^de_/i.test(host.closest("[lang]")?.getAttribute("lang") ?? "") ? "de" : "en"][reason];
+    note.textContent =
+        TEXTS[/^de\b|^de_/i.test(host.closest("[lang]")?.getAttribute("lang") ?? "") ? "de" : "en"][reason];
     note.setAttribute("role", "alert");
     note.setAttribute(FAILURE, "");
     own(host, `[${FAILURE}]`).forEach((each) => each.remove());
@@ -83,7 +93,9 @@ export function showFailure(host: Element, reason: "old" | "failed"): void {
 
 /** Turbo and htmx restore copies of pages. The editor in such a copy would accept keys, and lose them. */
 export function clearCopy(host: Element): void {
-    for (const editor of own<Element & { container?: unknown }>(host, "thalweg-editor").filter(({ container }) => !container)) {
+    for (const editor of own<Element & { container?: unknown }>(host, "thalweg-editor").filter(
+        ({ container }) => !container,
+    )) {
         editor.querySelectorAll("[contenteditable]").forEach((each) => each.removeAttribute("contenteditable"));
         editor.querySelectorAll(".thalweg-editor-bar").forEach((each) => each.remove());
     }

@@ -16,7 +16,10 @@ type CodecDescription =
     | { readonly kind: "integer"; readonly min: number; readonly max: number }
     | { readonly kind: "choice"; readonly words: readonly string[] }
     | { readonly kind: "list" | "dictionary"; readonly element: CodecDescription }
-    | { readonly kind: "object"; readonly fields: readonly (Formatted & { readonly optional: boolean; readonly codec: CodecDescription })[] }
+    | {
+          readonly kind: "object";
+          readonly fields: readonly (Formatted & { readonly optional: boolean; readonly codec: CodecDescription })[];
+      }
     | { readonly kind: "oneOf"; readonly tag: string; readonly variants: Readonly<Record<string, CodecDescription>> };
 
 interface FieldDescription extends Formatted {
@@ -25,7 +28,9 @@ interface FieldDescription extends Formatted {
     readonly types: readonly string[];
 }
 
-type NodeDescription = { readonly kind: "object"; readonly fields: readonly FieldDescription[] } | { readonly kind: "array" | "map"; readonly types: readonly string[] };
+type NodeDescription =
+    | { readonly kind: "object"; readonly fields: readonly FieldDescription[] }
+    | { readonly kind: "array" | "map"; readonly types: readonly string[] };
 
 type Content =
     | { readonly value: unknown }
@@ -76,7 +81,11 @@ function codecOf(codecs: typeof Codec, description: CodecDescription): Codec<unk
             return codecs.oneOf(description.tag, mapValues(description.variants, inner));
         case "object": {
             const members = (optional: boolean) =>
-                Object.fromEntries(description.fields.filter((each) => each.optional === optional).map(({ name, codec }) => [name, inner(codec)]));
+                Object.fromEntries(
+                    description.fields
+                        .filter((each) => each.optional === optional)
+                        .map(({ name, codec }) => [name, inner(codec)]),
+                );
             return withFormats(codecs.object(members(false), members(true)), description.fields);
         }
         default:
@@ -91,26 +100,54 @@ export function declare({ release, parts, types }: Description, module: object):
     const factory = new client.SchemaFactory(undefined);
     // Types refer to each other through functions, because they can contain themselves.
     const allowed = (names: readonly string[]): AllowedTypes =>
-        names.map((name) => (Object.hasOwn(types, name) ? () => classes[name]! : Reflect.get(factory, name.slice(LEAF.length)) as TreeNodeSchema));
+        names.map((name) =>
+            Object.hasOwn(types, name)
+                ? () => classes[name]!
+                : (Reflect.get(factory, name.slice(LEAF.length)) as TreeNodeSchema),
+        );
     const fieldOf = ({ kind, types: names, key }: FieldDescription): ImplicitFieldSchema =>
-        (kind === "identifier" ? factory.identifier : factory[kind](allowed(names), { key }));
-    const classOf = (name: string, node: NodeDescription) => (node.kind === "object"
-        ? withFormats(factory.object(name, Object.fromEntries(node.fields.map((field) => [field.name, fieldOf(field)])), { allowUnknownOptionalFields: true }), node.fields)
-        : node.kind === "array" ? factory.array(name, allowed(node.types)) : factory.map(name, allowed(node.types))) as NodeClass;
-    const classes: Record<string, NodeClass> = Object.fromEntries(Object.entries(types).map(([name, node]) => [name, classOf(name, node)]));
+        kind === "identifier" ? factory.identifier : factory[kind](allowed(names), { key });
+    const classOf = (name: string, node: NodeDescription) =>
+        (node.kind === "object"
+            ? withFormats(
+                  factory.object(name, Object.fromEntries(node.fields.map((field) => [field.name, fieldOf(field)])), {
+                      allowUnknownOptionalFields: true,
+                  }),
+                  node.fields,
+              )
+            : node.kind === "array"
+              ? factory.array(name, allowed(node.types))
+              : factory.map(name, allowed(node.types))) as NodeClass;
+    const classes: Record<string, NodeClass> = Object.fromEntries(
+        Object.entries(types).map(([name, node]) => [name, classOf(name, node)]),
+    );
 
     function valueOf(content: Content): unknown {
         if ("value" in content) {
             return content.value;
         }
         const node = types[content.type]!;
-        const nameOf = (key: string) => (node.kind === "object" ? node.fields.find((field) => field.key === key)!.name : key);
-        return new classes[content.type]!("elements" in content ? content.elements.map(valueOf)
-            : Object.fromEntries(Object.entries(content.fields).map(([key, child]) => [nameOf(key), valueOf(child)])));
+        const nameOf = (key: string) =>
+            node.kind === "object" ? node.fields.find((field) => field.key === key)!.name : key;
+        return new classes[content.type]!(
+            "elements" in content
+                ? content.elements.map(valueOf)
+                : Object.fromEntries(
+                      Object.entries(content.fields).map(([key, child]) => [nameOf(key), valueOf(child)]),
+                  ),
+        );
     }
 
     const initialObjects = mapValues(parts, ({ structure, codec }): unknown =>
-        (codec ? codecOf(client.Codec, codec).in(Reflect.get(client, structure) as never) : Reflect.get(client, structure)));
-    const configurations = mapValues(parts, ({ root, initial }) => root && new client.TreeViewConfiguration({ schema: allowed(root), ...initial && { initial: valueOf(initial) } }));
-    return { schema: { ...release > 0 && { release }, initialObjects } as ContainerSchema, configurations };
+        codec
+            ? codecOf(client.Codec, codec).in(Reflect.get(client, structure) as never)
+            : Reflect.get(client, structure),
+    );
+    const configurations = mapValues(
+        parts,
+        ({ root, initial }) =>
+            root &&
+            new client.TreeViewConfiguration({ schema: allowed(root), ...(initial && { initial: valueOf(initial) }) }),
+    );
+    return { schema: { ...(release > 0 && { release }), initialObjects } as ContainerSchema, configurations };
 }

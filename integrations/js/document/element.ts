@@ -54,8 +54,13 @@ function matters({ type, target, addedNodes, removedNodes }: MutationRecord): bo
     if (type === "attributes") {
         return !element.hasAttribute(LIVE);
     }
-    return element.localName === "thalweg-editor" || !element.closest(ELEMENTS)
-        && [...addedNodes, ...removedNodes].some((node) => node instanceof Element && (node.matches(RELEVANT) || node.querySelector(RELEVANT)));
+    return (
+        element.localName === "thalweg-editor" ||
+        (!element.closest(ELEMENTS) &&
+            [...addedNodes, ...removedNodes].some(
+                (node) => node instanceof Element && (node.matches(RELEVANT) || node.querySelector(RELEVANT)),
+            ))
+    );
 }
 
 export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
@@ -118,7 +123,7 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
             release();
         }
         const ready = filesFor(host, link).map(need).every(Boolean);
-        block(host, error !== undefined || isOutdated || visit.isStale && !bindings && !(ready && container));
+        block(host, error !== undefined || isOutdated || (visit.isStale && !bindings && !(ready && container)));
         // A listener may have removed the element.
         if (ready && container && !signal.aborted) {
             const isNew = !bindings;
@@ -166,10 +171,13 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
             unsubscribe();
         });
         // The modules for comments then arrive together with the client.
-        visit.first.then((responses) => {
-            link ??= responses.link;
-            update();
-        }, () => {});
+        visit.first.then(
+            (responses) => {
+                link ??= responses.link;
+                update();
+            },
+            () => {},
+        );
         update();
     }
 }

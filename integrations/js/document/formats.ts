@@ -19,7 +19,7 @@ const SHAPES = new Map<Format, RegExp>([
 /* Returns whether a stored value has another form than the page's schema declares, such as a time in a date. */
 function hasOtherFormat(stored: unknown, format: Format | undefined): boolean {
     const pattern = typeof format === "string" ? SHAPES.get(format) : undefined;
-    const fits = (text: string) => (Array.isArray(format) ? format.includes(text) : pattern?.test(text) ?? true);
+    const fits = (text: string) => (Array.isArray(format) ? format.includes(text) : (pattern?.test(text) ?? true));
     return [stored].flat().some((value) => typeof value === "string" && !fits(value));
 }
 
@@ -27,7 +27,11 @@ function hasOtherFormat(stored: unknown, format: Format | undefined): boolean {
 export function watchFormats(container: Container): void {
     const displays = displaysOf(container);
     displays.onShown = (field, text, { get, format }) => {
-        if (text === "" && hasOtherFormat(get(), format) ? displays.otherFormats.add(field) : displays.otherFormats.delete(field)) {
+        if (
+            text === "" && hasOtherFormat(get(), format)
+                ? displays.otherFormats.add(field)
+                : displays.otherFormats.delete(field)
+        ) {
             pageChanged();
         }
     };

@@ -40,7 +40,9 @@ export interface DocumentElement extends HTMLElement {
 }
 
 /** The event `thalweg-open`. Its target has the options that `useField` needs. */
-export type DocumentOpenEvent = Event & { readonly target: { readonly container: Container; readonly value: FormValue } };
+export type DocumentOpenEvent = Event & {
+    readonly target: { readonly container: Container; readonly value: FormValue };
+};
 
 declare global {
     interface HTMLElementTagNameMap {

@@ -26,7 +26,10 @@ if (!customElements.get("thalweg-document")) {
         throw new Error('Load document.js with a script element that does not have type="module".');
     }
     const given = script.dataset["backend"];
-    const backend = (given ? new URL(given, document.baseURI) : new URL("../../thalweg", script.src)).href.replace(/\/+$/, "");
+    const backend = (given ? new URL(given, document.baseURI) : new URL("../../thalweg", script.src)).href.replace(
+        /\/+$/,
+        "",
+    );
     const load = loaderOf(script);
     setStarterPath(backend);
     // Browsers remember a module by its address, also if it has failed, and the backend may have a new release.

@@ -34,7 +34,9 @@ export function loaderOf({ src, nonce }: HTMLScriptElement): Load {
         if (module && !linked.has(module)) {
             const [file, ...imports] = module;
             linked.add(module);
-            document.head.append(Object.assign(document.createElement("link"), { rel: "modulepreload", nonce, href: urlOf(file) }));
+            document.head.append(
+                Object.assign(document.createElement("link"), { rel: "modulepreload", nonce, href: urlOf(file) }),
+            );
             imports.forEach((index) => preload(modules[index]));
         }
     };

@@ -53,32 +53,62 @@ let cache = new Cache<Container>();
 export const detailsOf = (container: Container): Opened => opened.get(container)!;
 
 /* With Turbo and htmx, a page outlives a login. The status shows the work of a client's documents together, so each user has their own. */
-function connectionOf(Client: typeof ThalwegClient, options: Responses["options"], user: unknown, full: boolean, store: string | undefined): Connection {
+function connectionOf(
+    Client: typeof ThalwegClient,
+    options: Responses["options"],
+    user: unknown,
+    full: boolean,
+    store: string | undefined,
+): Connection {
     const key = JSON.stringify([options.url, options.tenant, user, full, store]);
     let connection = connections.get(key);
     if (!connection) {
         const tokens = new Map<string, string>();
-        const tokenProvider: TokenProvider = { fetchToken(request) {
-            const { backend, linked } = connection!;
-            // A client with a store also sends the edits of documents that the page does not show.
-            return (request.refresh ? undefined : tokens.get(request.documentId))
-                ?? backend.fetchToken({ ...request, linked: linked.has(request.documentId) ? linked.get(request.documentId) : "own" } as LinkedRequest);
-        } };
+        const tokenProvider: TokenProvider = {
+            fetchToken(request) {
+                const { backend, linked } = connection!;
+                // A client with a store also sends the edits of documents that the page does not show.
+                return (
+                    (request.refresh ? undefined : tokens.get(request.documentId)) ??
+                    backend.fetchToken({
+                        ...request,
+                        linked: linked.has(request.documentId) ? linked.get(request.documentId) : "own",
+                    } as LinkedRequest)
+                );
+            },
+        };
         const client = new Client({ ...options, tokenProvider, store });
-        connections.set(key, connection = { client, tokens, linked: new Map(), backend: options.tokenProvider });
+        connections.set(key, (connection = { client, tokens, linked: new Map(), backend: options.tokenProvider }));
     }
     // With Turbo and htmx, a page can also change its language.
     connection.backend = options.tokenProvider;
     return connection;
 }
 
-async function open({ name, store, load }: DocumentRequest, responses: Responses, replace: (next: Container) => void, wanted: boolean): Promise<Container> {
+async function open(
+    { name, store, load }: DocumentRequest,
+    responses: Responses,
+    replace: (next: Container) => void,
+    wanted: boolean,
+): Promise<Container> {
     const { link, token } = responses;
     const module = await load(link.full ? "thalweg-full.js" : "thalweg-app.js");
-    const { schema, configurations } = typeof responses.schema === "function" ? responses.schema(module) : declare(responses.schema, module);
-    const { client, tokens, linked } = connectionOf(module.ThalwegClient, responses.options, userIdOf(token), link.full, store);
+    const { schema, configurations } =
+        typeof responses.schema === "function" ? responses.schema(module) : declare(responses.schema, module);
+    const { client, tokens, linked } = connectionOf(
+        module.ThalwegClient,
+        responses.options,
+        userIdOf(token),
+        link.full,
+        store,
+    );
     const note = (container: Container) => {
-        opened.set(container, { client, link, record: recordView(container, link.tree, configurations[link.tree]), user: userIdOf(token) });
+        opened.set(container, {
+            client,
+            link,
+            record: recordView(container, link.tree, configurations[link.tree]),
+            user: userIdOf(token),
+        });
         watchFormats(container);
         noteOversized(container, token);
         return container;
@@ -88,7 +118,9 @@ async function open({ name, store, load }: DocumentRequest, responses: Responses
     try {
         const options = { typingInterval: TYPING_MILLIS };
         // Only the link may create a document. It cannot add a part to a locked one, nor one that only the page's release has.
-        const { opener } = documentRequest(client, name, schema, options, () => client.openExisting(name, schema, options));
+        const { opener } = documentRequest(client, name, schema, options, () =>
+            client.openExisting(name, schema, options),
+        );
         return note(await opener.open((next) => replace(note(next)), wanted));
     } finally {
         tokens.delete(name);
@@ -98,7 +130,13 @@ async function open({ name, store, load }: DocumentRequest, responses: Responses
 /* The tab may have work for a document that was deleted. A client lists it for the status once its own token has been refused. */
 async function findLeftWork({ name, store, load }: DocumentRequest, { userId, options }: Refusal): Promise<void> {
     if (userId !== undefined && Object.keys(sessionStorage).some((key) => key.startsWith("thalweg/"))) {
-        const { client } = connectionOf((await load("thalweg-app.js")).ThalwegClient, await options, userId, false, store);
+        const { client } = connectionOf(
+            (await load("thalweg-app.js")).ThalwegClient,
+            await options,
+            userId,
+            false,
+            store,
+        );
         await (await client.openExisting(name, { initialObjects: {} })).close();
     }
 }
@@ -106,42 +144,52 @@ async function findLeftWork({ name, store, load }: DocumentRequest, { userId, op
 /* Offline, a user gets back the document that they have left. */
 function mayTakeOver(container: Container, responses: Promise<Responses>): Promise<boolean> {
     const work = workOf(container);
-    return responses.then(({ token }) => {
-        const isAuthor = userIdOf(token) === detailsOf(container).user;
-        if (isAuthor) {
-            noteAuthor(work);
-            checkLeftWork(work);
-        }
-        return isAuthor;
-    }, (error: unknown) => isTemporary(error) && !isOfOtherUser(work));
+    return responses.then(
+        ({ token }) => {
+            const isAuthor = userIdOf(token) === detailsOf(container).user;
+            if (isAuthor) {
+                noteAuthor(work);
+                checkLeftWork(work);
+            }
+            return isAuthor;
+        },
+        (error: unknown) => isTemporary(error) && !isOfOtherUser(work),
+    );
 }
 
 /** Returns the store of a document. It takes over a container that is still open, unless that is another user's. */
 export async function openingOf(source: DocumentRequest): Promise<OpeningStore<Container>> {
     const key = JSON.stringify([source.tenant, source.name, source.store]);
     const state = cache.state(key);
-    if (state && "value" in state && !await mayTakeOver(state.value, source.first)) {
+    if (state && "value" in state && !(await mayTakeOver(state.value, source.first))) {
         // Its documents stay open until their work is saved.
         cache = new Cache();
     }
     let first: Promise<Responses> | undefined = source.first;
-    const store = openingStore<Container>({ cache, key, opener: {
-        async open(replace, wanted) {
-            const responses = first ?? source.ask();
-            first = undefined;
-            responses.catch((error: Refusal) => findLeftWork(source, error)).catch(() => {});
-            return open(source, await responses, replace, wanted);
+    const store = openingStore<Container>({
+        cache,
+        key,
+        opener: {
+            async open(replace, wanted) {
+                const responses = first ?? source.ask();
+                first = undefined;
+                responses.catch((error: Refusal) => findLeftWork(source, error)).catch(() => {});
+                return open(source, await responses, replace, wanted);
+            },
+            work: workOf,
         },
-        work: workOf,
-    } });
-    return { ...store, subscribe(listener) {
-        const failedBefore = store.get().error !== undefined;
-        const unsubscribe = store.subscribe(listener);
-        // The cache remembers a failure for a moment, but the user may have logged in since.
-        if (failedBefore) {
-            store.retry();
-        }
-        first = undefined;
-        return unsubscribe;
-    } };
+    });
+    return {
+        ...store,
+        subscribe(listener) {
+            const failedBefore = store.get().error !== undefined;
+            const unsubscribe = store.subscribe(listener);
+            // The cache remembers a failure for a moment, but the user may have logged in since.
+            if (failedBefore) {
+                store.retry();
+            }
+            first = undefined;
+            return unsubscribe;
+        },
+    };
 }

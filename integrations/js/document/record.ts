@@ -33,10 +33,13 @@ interface StoredSchema {
 /** Adds the types that can be in a place or below it. */
 function collectTypes(place: unknown, types: Set<Declared>): Set<Declared> {
     for (const each of [(place as Declared).allowedTypes ?? place].flat()) {
-        const type = typeof each === "function" && !("identifier" in each) ? (each as () => Declared)() : each as Declared;
+        const type =
+            typeof each === "function" && !("identifier" in each) ? (each as () => Declared)() : (each as Declared);
         if (type.kind !== "leaf" && !types.has(type)) {
             types.add(type);
-            (type.kind === "object" ? Object.values(type.info as object) : [type.info]).forEach((inner) => collectTypes(inner, types));
+            (type.kind === "object" ? Object.values(type.info as object) : [type.info]).forEach((inner) =>
+                collectTypes(inner, types),
+            );
         }
     }
     return types;
@@ -45,9 +48,14 @@ function collectTypes(place: unknown, types: Set<Declared>): Set<Declared> {
 /** Returns the fields of the page's schema that a tree has, as "type key". */
 function storedFields(tree: SharedTree, root: unknown): string[] {
     const { nodes } = tree.storedSchema as unknown as StoredSchema;
-    return [...collectTypes(root, new Set())].filter(({ kind }) => kind === "object").flatMap(({ identifier, info }) =>
-        Object.entries(info as Record<string, Declared>).map(([name, { key = name }]) => key)
-            .filter((key) => Object.hasOwn(nodes[identifier!]?.object ?? {}, key)).map((key) => `${identifier} ${key}`));
+    return [...collectTypes(root, new Set())]
+        .filter(({ kind }) => kind === "object")
+        .flatMap(({ identifier, info }) =>
+            Object.entries(info as Record<string, Declared>)
+                .map(([name, { key = name }]) => key)
+                .filter((key) => Object.hasOwn(nodes[identifier!]?.object ?? {}, key))
+                .map((key) => `${identifier} ${key}`),
+        );
 }
 
 /* A tree without an optional field still fits the page, whose control would be empty although the table can have a value. */
@@ -69,7 +77,7 @@ export function recordView(container: Container, part: string, configuration: un
     const view = tree.viewWith(configuration as TreeViewConfiguration<unknown>, OPTIONS);
     watchRemovedFields(container, tree, (configuration as TreeViewConfiguration<unknown>).schema);
     return {
-        value: () => (view.compatibility.canView ? view.root as FormValue | undefined : undefined),
+        value: () => (view.compatibility.canView ? (view.root as FormValue | undefined) : undefined),
         // A view also reports this after each change of the schema.
         watch: (listener) => view.on("rootChanged", listener),
     };

@@ -42,14 +42,18 @@ const SETUP_ERRORS = [400, 404];
 const TIMEOUT_MILLIS = 20_000;
 
 const get = (url: string, headers: Record<string, string>) =>
-    send(url, { headers, redirect: "manual", cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS) }).catch(() => undefined);
+    send(url, { headers, redirect: "manual", cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS) }).catch(
+        () => undefined,
+    );
 
 async function failureOf(url: string, response: Response | undefined, cause: unknown): Promise<Error> {
-    if (!response || !response.ok && !SETUP_ERRORS.includes(response.status)) {
+    if (!response || (!response.ok && !SETUP_ERRORS.includes(response.status))) {
         return Object.assign(new Error(`cannot load ${url}`, { cause }), { retryable: true });
     }
-    const { message } = await response.json().catch(() => ({})) as { message?: string };
-    const error = new Error(`thalweg-document cannot use ${url}: ${message ?? (response.ok ? String(cause) : "does the application have a RowLink?")}`);
+    const { message } = (await response.json().catch(() => ({}))) as { message?: string };
+    const error = new Error(
+        `thalweg-document cannot use ${url}: ${message ?? (response.ok ? String(cause) : "does the application have a RowLink?")}`,
+    );
     console.error(error);
     // The connection may just have returned.
     return Object.assign(error, { retryable: response.ok });
@@ -60,19 +64,27 @@ async function failureOf(url: string, response: Response | undefined, cause: unk
 function imported(url: string, importSchema: ImportSchema): () => Promise<Linked> {
     const module = importSchema(url);
     module.catch(() => {});
-    return () => module.then(({ link, default: schema }) => ({ link, schema }), async (error: unknown) => {
-        // An import does not tell why it has failed.
-        throw await failureOf(url, await get(url, { Accept: "application/json" }), error);
-    });
+    return () =>
+        module.then(
+            ({ link, default: schema }) => ({ link, schema }),
+            async (error: unknown) => {
+                // An import does not tell why it has failed.
+                throw await failureOf(url, await get(url, { Accept: "application/json" }), error);
+            },
+        );
 }
 
 function fetched(url: string): () => Promise<Linked> {
     const pending = get(url, JSON_HEADERS);
     return async () => {
         const response = await pending;
-        const body = response?.ok ? await response.json().catch(() => undefined) as Linked | undefined : undefined;
+        const body = response?.ok ? ((await response.json().catch(() => undefined)) as Linked | undefined) : undefined;
         if (!body?.link) {
-            throw await failureOf(url, response, "the response is not the JSON of a link. Is the backend's Thalweg older than the page's?");
+            throw await failureOf(
+                url,
+                response,
+                "the response is not the JSON of a link. Is the backend's Thalweg older than the page's?",
+            );
         }
         return body;
     };
@@ -86,14 +98,23 @@ export interface Refusal {
 }
 
 /** Rejects like `backendOptions`, with `status` and `retryable`. */
-export async function request(name: string, tenant: string | undefined, language: string | undefined,
-    importSchema: ImportSchema | undefined): Promise<Responses> {
+export async function request(
+    name: string,
+    tenant: string | undefined,
+    language: string | undefined,
+    importSchema: ImportSchema | undefined,
+): Promise<Responses> {
     const backend = starterPath();
     const fetch = givenBackend()?.fetch;
-    const given = { language, ...fetch && { fetch } };
-    const url = `${backend}/schema?${new URLSearchParams({ document: name, ...tenant && { tenant } })}`;
+    const given = { language, ...(fetch && { fetch }) };
+    const url = `${backend}/schema?${new URLSearchParams({ document: name, ...(tenant && { tenant }) })}`;
     const tokenFor = async (linked: string) =>
-        backendTokens(backend, given).fetchToken({ tenantId: tenant ?? "", documentId: name, refresh: false, linked } as LinkedRequest);
+        backendTokens(backend, given).fetchToken({
+            tenantId: tenant ?? "",
+            documentId: name,
+            refresh: false,
+            linked,
+        } as LinkedRequest);
     const token = tokenFor("own");
     const options = backendOptions(backend, { tenant, ...given });
     const askForLink = () => (importSchema && !fetch ? imported(url, importSchema) : fetched(`${url}&format=json`));
@@ -101,7 +122,10 @@ export async function request(name: string, tenant: string | undefined, language
     const linked = isUnattended() ? () => askForLink()() : askForLink();
     options.catch(() => {});
     // The token's refusal is the one that explains most.
-    const granted = { token: await token.catch((error: object) => Promise.reject(Object.assign(error, { options }))), options: await options };
+    const granted = {
+        token: await token.catch((error: object) => Promise.reject(Object.assign(error, { options }))),
+        options: await options,
+    };
     const { link, schema } = await linked();
     // In a rolling deployment, the token can be from another release than the schema.
     if (link.parts && scopesAfter("linked:", granted.token).some((parts) => parts !== link.parts)) {

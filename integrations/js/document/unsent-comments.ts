@@ -16,7 +16,10 @@ export function listUnsentComments(container: Container, hasComments: boolean): 
     }
     followed.add(container);
     const work = workOf(container);
-    const [source, device] = [new KeptValues(container, hasComments ? WITHOUT_THREAD : ALL), new KeptValues(container, WITHOUT_THREAD)];
+    const [source, device] = [
+        new KeptValues(container, hasComments ? WITHOUT_THREAD : ALL),
+        new KeptValues(container, WITHOUT_THREAD),
+    ];
     const comments = new Set<Kept>();
     const write = () => {
         device.setShown(comments.size > 0 && !container.disposed);
@@ -29,7 +32,13 @@ export function listUnsentComments(container: Container, hasComments: boolean): 
             work.set(comment, undefined);
         };
         comments.add(comment);
-        work.set(comment, { kind: "comment", text: comment.text, stored: write() && work.hasStore, discard, lacksThread: true });
+        work.set(comment, {
+            kind: "comment",
+            text: comment.text,
+            stored: write() && work.hasStore,
+            discard,
+            lacksThread: true,
+        });
     };
     let taken = false;
     // The keys name the user, who is known once the document has connected.

@@ -10,12 +10,19 @@ const AMBIGUOUS_DOMAIN = /\.(?:ac|ai|am|cc|cf|gs|id|in|la|md|mk|ml|mm|mo|ms|pl|p
 const FILE_NAME = /^(?!www\.)[^/?#]+\.(?:html?|php|aspx?|jsp|pdf|docx?|xlsx?|png|jpe?g|txt|csv|md|zip|mov)(?:[?#]|$)/i;
 
 /** Returns whether a typed or pasted word with a top-level domain becomes a link. A wrong link leads to a stranger's host. */
-export const isAddress = (word: string): boolean => EXPLICIT.test(word) || EMAIL.test(word) && word.includes(".") || WITH_PATH.test(word)
-    || COMMON_DOMAIN.test(word) && !AMBIGUOUS_DOMAIN.test(word);
+export const isAddress = (word: string): boolean =>
+    EXPLICIT.test(word) ||
+    (EMAIL.test(word) && word.includes(".")) ||
+    WITH_PATH.test(word) ||
+    (COMMON_DOMAIN.test(word) && !AMBIGUOUS_DOMAIN.test(word));
 
 /** Completes what a user has entered for a link. "example.org" would be a relative address. */
 export function completed(address: string): string {
-    return EMAIL.test(address) ? `mailto:${address}`
-        : FILE_NAME.test(address) ? address
-        : /^[\p{L}\p{N}-]+(?:\.[\p{L}\p{N}-]+)+(?::\d+)?(?:[/?#]|$)/u.test(address) ? `https://${address}` : address;
+    return EMAIL.test(address)
+        ? `mailto:${address}`
+        : FILE_NAME.test(address)
+          ? address
+          : /^[\p{L}\p{N}-]+(?:\.[\p{L}\p{N}-]+)+(?::\d+)?(?:[/?#]|$)/u.test(address)
+            ? `https://${address}`
+            : address;
 }

@@ -28,7 +28,9 @@ export function painted(css: string, below: Color): Color | undefined {
 }
 
 function luminance(color: Color): number {
-    const [red, green, blue] = color.map((value) => (value <= 10 ? value / 255 / 12.92 : ((value / 255 + 0.055) / 1.055) ** 2.4));
+    const [red, green, blue] = color.map((value) =>
+        value <= 10 ? value / 255 / 12.92 : ((value / 255 + 0.055) / 1.055) ** 2.4,
+    );
     return 0.2126 * red! + 0.7152 * green! + 0.0722 * blue!;
 }
 
@@ -40,6 +42,8 @@ export function contrast(one: Color, other: Color): number {
 /** Darkens or lightens a colour until it has a contrast with its background, or is black or white. */
 export function withContrast(color: Color, background: Color, wanted: number): Color {
     const end = contrast(BLACK, background) > contrast(WHITE, background) ? BLACK : WHITE;
-    const steps = Array.from({ length: 20 }, (_, step) => color.map((value, i) => Math.round(value + (end[i]! - value) * step / 20)));
+    const steps = Array.from({ length: 20 }, (_, step) =>
+        color.map((value, i) => Math.round(value + ((end[i]! - value) * step) / 20)),
+    );
     return steps.find((each) => contrast(each, background) >= wanted) ?? end;
 }

@@ -19,7 +19,12 @@ const INVISIBLE = 1.5;
 const NEUTRAL = 16;
 const BACKDROP: Color = [60, 66, 74];
 const TINY = /^(?:0[a-z%]*|[0-4](?:\.\d+)?p[xt])$/;
-const LIST_STYLES = new Map([["a", "lower-alpha"], ["A", "upper-alpha"], ["i", "lower-roman"], ["I", "upper-roman"]]);
+const LIST_STYLES = new Map([
+    ["a", "lower-alpha"],
+    ["A", "upper-alpha"],
+    ["i", "lower-roman"],
+    ["I", "upper-roman"],
+]);
 
 /** The colours of one mark, or of a highlight inside a text style. The inner background is the last one. */
 interface Stored {
@@ -70,7 +75,8 @@ function makeReadable(element: HTMLElement, known: Map<string, readonly [Shown, 
     }
 }
 
-const render = (spec: DOMOutputSpec) => DOMSerializer.renderSpec(document, spec) as { dom: HTMLElement; contentDOM: HTMLElement };
+const render = (spec: DOMOutputSpec) =>
+    DOMSerializer.renderSpec(document, spec) as { dom: HTMLElement; contentDOM: HTMLElement };
 
 function coloredView(): MarkViewConstructor {
     const known = new Map<string, readonly [Shown, Shown]>();
@@ -106,6 +112,13 @@ export const ReadableDisplay = Extension.create({
     name: "thalwegDisplay",
     addProseMirrorPlugins() {
         const colored = coloredView();
-        return [new Plugin({ props: { markViews: { textStyle: colored, highlight: colored }, nodeViews: { orderedList: listView, image: imageView } } })];
+        return [
+            new Plugin({
+                props: {
+                    markViews: { textStyle: colored, highlight: colored },
+                    nodeViews: { orderedList: listView, image: imageView },
+                },
+            }),
+        ];
     },
 });

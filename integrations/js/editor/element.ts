@@ -27,8 +27,24 @@ interface Left {
 const keyOf = ({ container, text }: Source) => [container.id, text.handle.url];
 
 export class EditorElement extends BaseElement implements EditorProperties {
-    static override readonly properties = ["container", "text", "comments", "suggestions", "upload", "attachments", "tools"];
-    static override readonly observedAttributes = ["text", "upload", "attachments", "tools", "aria-label", "aria-labelledby", "aria-describedby"];
+    static override readonly properties = [
+        "container",
+        "text",
+        "comments",
+        "suggestions",
+        "upload",
+        "attachments",
+        "tools",
+    ];
+    static override readonly observedAttributes = [
+        "text",
+        "upload",
+        "attachments",
+        "tools",
+        "aria-label",
+        "aria-labelledby",
+        "aria-describedby",
+    ];
 
     declare container: EditorProperties["container"];
     declare text: EditorProperties["text"];
@@ -62,8 +78,11 @@ export class EditorElement extends BaseElement implements EditorProperties {
     /* React and Vue put the value of an attribute into the property of its name. A template writes a boolean one with any string. */
     get #destination(): Destination | undefined {
         const { attachments = false } = this;
-        return this.upload || this.getAttribute("upload")
-            || (typeof attachments === "object" ? attachments : String(attachments) === "false" ? undefined : {});
+        return (
+            this.upload ||
+            this.getAttribute("upload") ||
+            (typeof attachments === "object" ? attachments : String(attachments) === "false" ? undefined : {})
+        );
     }
 
     override attributeChangedCallback(name: string, old: string | null, value: string | null): void {
@@ -119,7 +138,8 @@ export class EditorElement extends BaseElement implements EditorProperties {
 
     #show(source: Source): Unsubscribe {
         const earlier = this.#hidden.get(source.text);
-        const instance = this.#shown = earlier && same(earlier.source, source) ? earlier : new Instance(source, this.#host);
+        const instance = (this.#shown =
+            earlier && same(earlier.source, source) ? earlier : new Instance(source, this.#host));
         const { view, toolbar, element } = instance;
         this.#hidden.delete(source.text);
         if (earlier !== instance) {
@@ -133,7 +153,10 @@ export class EditorElement extends BaseElement implements EditorProperties {
         view.dispatch(view.state.tr);
         return () => {
             const { anchor, head } = view.state.selection;
-            this.#left = this.matches(":focus-within") && !this.matches(":focus") ? { key: keyOf(source), anchor, head } : undefined;
+            this.#left =
+                this.matches(":focus-within") && !this.matches(":focus")
+                    ? { key: keyOf(source), anchor, head }
+                    : undefined;
             if (instance.hide()) {
                 this.#hidden.set(source.text, instance);
             } else {

@@ -3,9 +3,11 @@ export const REDO = "M10.5 3l3 3-3 3M13.5 6h-7a3.5 3.5 0 0 0 0 7H10";
 export const BOLD = "M4.5 2.5h4a2.6 2.6 0 0 1 0 5.2h-4zM4.5 7.7h4.7a2.9 2.9 0 0 1 0 5.8H4.5zM5.2 2.5v11";
 export const ITALIC = "M7 2.5h5.5M3.5 13.5H9M9.8 2.5l-3.6 11";
 export const UNDERLINE = "M4.5 2v5.5a3.5 3.5 0 0 0 7 0V2M3 14h10";
-export const STRIKE = "M2 8h12M11.3 4.3C10.8 3.1 9.6 2.5 8 2.5S4.8 3.4 4.8 4.9l.1.6M4.5 11.5c.5 1.3 1.8 2 3.5 2 2 0 3.4-.9 3.4-2.5v-.4";
+export const STRIKE =
+    "M2 8h12M11.3 4.3C10.8 3.1 9.6 2.5 8 2.5S4.8 3.4 4.8 4.9l.1.6M4.5 11.5c.5 1.3 1.8 2 3.5 2 2 0 3.4-.9 3.4-2.5v-.4";
 export const CLEAR = "M2 4V2.5h9V4M6.5 2.5v11M4.5 13.5h3M10.5 10l4 4M14.5 10l-4 4";
-export const LINK = "M6.2 9.8l3.6-3.6M7.2 4.1l1.2-1.2a3.3 3.3 0 0 1 4.7 4.7l-1.2 1.2M8.8 11.9l-1.2 1.2a3.3 3.3 0 0 1-4.7-4.7l1.2-1.2";
+export const LINK =
+    "M6.2 9.8l3.6-3.6M7.2 4.1l1.2-1.2a3.3 3.3 0 0 1 4.7 4.7l-1.2 1.2M8.8 11.9l-1.2 1.2a3.3 3.3 0 0 1-4.7-4.7l1.2-1.2";
 export const BULLETS = "M6 3.5h8M6 8h8M6 12.5h8M2.3 3.5h.4M2.3 8h.4M2.3 12.5h.4";
 export const NUMBERS = "M7.5 3.5H14M7.5 8H14M7.5 12.5H14M2 2.8L3.2 2v4.2M1.7 10.2c.8-1.4 3.3-.6 2.3 1.1L1.8 14h2.7";
 export const OUTDENT = "M2 2.5h12M8 6.2h6M8 9.8h6M2 13.5h12M4.5 6l-2 2 2 2";

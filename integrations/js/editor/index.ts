@@ -16,17 +16,20 @@ BaseElement.define("thalweg-editor", EditorElement);
 
 declare global {
     interface HTMLElementTagNameMap {
-        "thalweg-editor": HTMLElement & EditorProperties & {
-            /** Only for `thalweg-threads`, which finds the text by it. */
-            readonly dom: object;
-        };
+        "thalweg-editor": HTMLElement &
+            EditorProperties & {
+                /** Only for `thalweg-threads`, which finds the text by it. */
+                readonly dom: object;
+            };
     }
 }
 
 declare module "react" {
     namespace JSX {
         interface IntrinsicElements {
-            "thalweg-editor": Omit<JsxProperties<EditorProperties>, "upload"> & { upload?: EditorProperties["upload"] | string };
+            "thalweg-editor": Omit<JsxProperties<EditorProperties>, "upload"> & {
+                upload?: EditorProperties["upload"] | string;
+            };
         }
     }
 }

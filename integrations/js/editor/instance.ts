@@ -27,7 +27,12 @@ import { WaitingWords } from "./waiting.js";
 /* Signs at the start of a line begin these blocks. Inside a line they stay text, as in "20 * 30 * 40". */
 const TYPED_BLOCKS = ["blockquote", "bulletList", "codeBlock", "heading", "horizontalRule", "orderedList", "taskItem"];
 /* Default values are not stored. With Tiptap's, a letter that is typed in a link would lack that link's target and relation. */
-const LINKS = { openOnClick: false, defaultProtocol: "https", shouldAutoLink: isAddress, HTMLAttributes: { target: null, rel: null } };
+const LINKS = {
+    openOnClick: false,
+    defaultProtocol: "https",
+    shouldAutoLink: isAddress,
+    HTMLAttributes: { target: null, rel: null },
+};
 
 /* A reader stays in the document, whatever the link's target is. */
 function openLink({ editable, dom }: EditorView, event: MouseEvent): void {
@@ -55,12 +60,25 @@ export class Instance {
     /* Only a part can be linked to a row. */
     readonly #waiting: WaitingWords | undefined;
 
-    constructor(readonly source: Source, host: Host) {
+    constructor(
+        readonly source: Source,
+        host: Host,
+    ) {
         const [{ element }, { container, text, suggestions }] = [this, source];
         const part = Object.entries(container.initialObjects).find(([, each]) => each === text)?.[0];
         // In pixels. The toolbar stays at the top of the window, and must not cover the caret.
-        const clearance = { get top() { return (element.previousElementSibling?.clientHeight ?? 0) + 20; }, right: 5, bottom: 24, left: 5 };
-        this.#waiting = part === undefined ? undefined : new WaitingWords(container, part, text, suggestions, () => this.#editor?.view);
+        const clearance = {
+            get top() {
+                return (element.previousElementSibling?.clientHeight ?? 0) + 20;
+            },
+            right: 5,
+            bottom: 24,
+            left: 5,
+        };
+        this.#waiting =
+            part === undefined
+                ? undefined
+                : new WaitingWords(container, part, text, suggestions, () => this.#editor?.view);
         this.#editor = new Editor({
             element,
             onUpdate: () => this.#waiting?.update(),
@@ -80,7 +98,11 @@ export class Instance {
         this.toolbar = new Toolbar(this.#editor, host.report);
         element.addEventListener(UNDO_REFUSED, (event) => {
             event.preventDefault();
-            host.report(host.texts()[(event as CustomEvent<{ redo: boolean }>).detail.redo ? "editorRedoRefused" : "editorUndoRefused"]);
+            host.report(
+                host.texts()[
+                    (event as CustomEvent<{ redo: boolean }>).detail.redo ? "editorRedoRefused" : "editorUndoRefused"
+                ],
+            );
             // The step is gone without a transaction.
             host.update();
         });
@@ -92,7 +114,9 @@ export class Instance {
 
     #extensions(host: Host): Extensions {
         const { container, text, comments, internal, suggestions } = this.source;
-        const name = [container.user["name"], container.user["id"]].find((each) => typeof each === "string") ?? host.texts().unknownUser;
+        const name =
+            [container.user["name"], container.user["id"]].find((each) => typeof each === "string") ??
+            host.texts().unknownUser;
         return [
             WordKit.configure({ starterKit: { link: LINKS } }),
             ...FURTHER_NODES,

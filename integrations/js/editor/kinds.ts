@@ -4,7 +4,9 @@ import type { ChainedCommands, Editor } from "@tiptap/core";
 import type { EditorMessages } from "../elements/messages/editor.js";
 import type { Scope } from "./target.js";
 
-export type TextKey = { [Key in keyof EditorMessages]: EditorMessages[Key] extends string ? Key : never }[keyof EditorMessages];
+export type TextKey = {
+    [Key in keyof EditorMessages]: EditorMessages[Key] extends string ? Key : never;
+}[keyof EditorMessages];
 export type Run = (chain: ChainedCommands, editor: Editor) => ChainedCommands;
 export type Test = (editor: Editor) => boolean;
 
@@ -44,8 +46,12 @@ export interface Question extends Look {
     readonly remove?: TextKey;
 }
 
-export type Tool = Action | Menu | Question | Look & { readonly kind: "file" };
+export type Tool = Action | Menu | Question | (Look & { readonly kind: "file" });
 
-export const labelOf = ({ label }: Look, texts: EditorMessages): string => (typeof label === "string" ? texts[label] : label(texts));
+export const labelOf = ({ label }: Look, texts: EditorMessages): string =>
+    typeof label === "string" ? texts[label] : label(texts);
 
-export const is = (name: string, attributes?: object): Test => (editor) => editor.isActive(name, attributes);
+export const is =
+    (name: string, attributes?: object): Test =>
+    (editor) =>
+        editor.isActive(name, attributes);

@@ -45,24 +45,36 @@ function readingsOf(sign: string): Reading[] {
     ].sort((one, other) => one.value - other.value);
 }
 
-const continued = ({ element, readings }: List, next: readonly Reading[]) => readings.filter((first) =>
-    next.some(({ type, value }) => type === first.type && (type === "" || value === first.value + element.childElementCount)));
+const continued = ({ element, readings }: List, next: readonly Reading[]) =>
+    readings.filter((first) =>
+        next.some(
+            ({ type, value }) =>
+                type === first.type && (type === "" || value === first.value + element.childElementCount),
+        ),
+    );
 
 /** An item whose number no list can show stays a paragraph that begins with it. */
 export function restoreLists(root: DocumentFragment): void {
     let open: List[] = [];
     for (const paragraph of root.querySelectorAll("p[style*=mso-list]")) {
         const [, id, digit] = /mso-list:\s*(l\d+)\s+level(\d)/.exec(paragraph.getAttribute("style")!) ?? [];
-        const bullet = [...paragraph.querySelectorAll("span[style]")]
-            .find((each) => /mso-list:\s*ignore/i.test(each.getAttribute("style")!));
+        const bullet = [...paragraph.querySelectorAll("span[style]")].find((each) =>
+            /mso-list:\s*ignore/i.test(each.getAttribute("style")!),
+        );
         const readings = readingsOf(bullet?.textContent.trim() ?? "");
         if (!id || readings.length === 0) {
             continue;
         }
         bullet?.remove();
         const level = Number(digit);
-        open = open[0]?.element !== paragraph.previousElementSibling ? []
-            : open.filter((each) => each.level < level || each.level === level && each.id === id && continued(each, readings).length > 0);
+        open =
+            open[0]?.element !== paragraph.previousElementSibling
+                ? []
+                : open.filter(
+                      (each) =>
+                          each.level < level ||
+                          (each.level === level && each.id === id && continued(each, readings).length > 0),
+                  );
         if (open.at(-1)?.level !== level) {
             const element = root.ownerDocument.createElement(readings[0]!.type ? "ol" : "ul");
             paragraph.before(element);

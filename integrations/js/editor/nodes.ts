@@ -22,11 +22,19 @@ function box(name: string, group: "inline" | "block", defaults: Attrs, label: (a
         group,
         inline: group === "inline",
         atom: true,
-        addAttributes: () => Object.fromEntries(Object.entries(defaults)
-            .map(([key, value]) => [key, { default: value as unknown, rendered: false, parseHTML: () => null }])),
+        addAttributes: () =>
+            Object.fromEntries(
+                Object.entries(defaults).map(([key, value]) => [
+                    key,
+                    { default: value as unknown, rendered: false, parseHTML: () => null },
+                ]),
+            ),
         parseHTML: () => [{ tag: `[data-thalweg-box=${name}]`, getAttrs: copiedAttributes }],
-        renderHTML: ({ node: { attrs } }) =>
-            [group === "inline" ? "span" : "div", { "data-thalweg-box": name, "data-values": JSON.stringify(attrs) }, textOf(attrs)],
+        renderHTML: ({ node: { attrs } }) => [
+            group === "inline" ? "span" : "div",
+            { "data-thalweg-box": name, "data-values": JSON.stringify(attrs) },
+            textOf(attrs),
+        ],
         renderText: ({ node }) => textOf(node.attrs),
     });
 }
@@ -44,11 +52,18 @@ function part(name: string, content: string, tags: readonly string[], more?: Par
     });
 }
 
-const open = { default: false, parseHTML: (element: HTMLElement) => (element.getAttribute("open") ?? "false") !== "false" };
+const open = {
+    default: false,
+    parseHTML: (element: HTMLElement) => (element.getAttribute("open") ?? "false") !== "false",
+};
 
 export const FURTHER_NODES = [
-    box("mention", "inline", { ...unset("id label key"), mentionSuggestionChar: "@" },
-        ({ mentionSuggestionChar, label, id }) => `${mentionSuggestionChar ?? "@"}${label ?? id}`),
+    box(
+        "mention",
+        "inline",
+        { ...unset("id label key"), mentionSuggestionChar: "@" },
+        ({ mentionSuggestionChar, label, id }) => `${mentionSuggestionChar ?? "@"}${label ?? id}`,
+    ),
     box("emoji", "inline", unset("name"), ({ name }) => `:${name}:`),
     box("inlineMath", "inline", unset("latex"), ({ latex }) => latex),
     box("formula", "inline", unset("value"), ({ value }) => value),
@@ -56,8 +71,12 @@ export const FURTHER_NODES = [
     box("blockMath", "block", unset("latex"), ({ latex }) => latex),
     box("youtube", "block", unset("src start width height"), ({ src }) => `▶ ${src}`),
     box("twitch", "block", unset("src width height autoplay muted"), ({ src }) => `▶ ${src}`),
-    box("audio", "block", unset("src controls autoplay loop muted preload controlslist crossorigin disableremoteplayback"),
-        ({ src }) => `♪ ${src}`),
+    box(
+        "audio",
+        "block",
+        unset("src controls autoplay loop muted preload controlslist crossorigin disableremoteplayback"),
+        ({ src }) => `♪ ${src}`,
+    ),
     part("details", "detailsSummary detailsContent", ["details"], { group: "block", addAttributes: () => ({ open }) }),
     part("detailsSummary", "text*", ["details > summary"]),
     part("detailsContent", "block+", []),

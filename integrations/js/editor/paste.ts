@@ -22,9 +22,15 @@ const NEARLY_WHITE = 235;
 /* Word hides text directly, or by a named style. Browsers would drop its property from a rule, unless that is a custom one. */
 function hiddenElements(root: DocumentFragment): Element[] {
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync([...root.querySelectorAll("style")].map((each) => each.textContent).join("").replaceAll("mso-hide", "--mso-hide"));
-    const selectors = [...sheet.cssRules]
-        .flatMap((rule) => (rule instanceof CSSStyleRule && rule.style.getPropertyValue("--mso-hide") === "all" ? rule.selectorText : []));
+    sheet.replaceSync(
+        [...root.querySelectorAll("style")]
+            .map((each) => each.textContent)
+            .join("")
+            .replaceAll("mso-hide", "--mso-hide"),
+    );
+    const selectors = [...sheet.cssRules].flatMap((rule) =>
+        rule instanceof CSSStyleRule && rule.style.getPropertyValue("--mso-hide") === "all" ? rule.selectorText : [],
+    );
     return [
         ...root.querySelectorAll(["[hidden]", "[style*='mso-hide:all']", ...selectors].join()),
         ...[...root.querySelectorAll<HTMLElement>("[style]")].filter(({ style }) => style.display === "none"),
@@ -50,14 +56,23 @@ function keepReadable(root: DocumentFragment): void {
     const walker = root.ownerDocument.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     while (walker.nextNode()) {
         const { parentElement } = walker.currentNode;
-        const text = nearest(parentElement, (each) => each.style.color || (each.matches("font") && each.getAttribute("color") || ""));
-        const behind = text && nearest(parentElement, (each) => each.style.backgroundColor || (each.getAttribute("bgcolor") ?? ""));
+        const text = nearest(
+            parentElement,
+            (each) => each.style.color || (each.matches("font") && each.getAttribute("color")) || "",
+        );
+        const behind =
+            text &&
+            nearest(parentElement, (each) => each.style.backgroundColor || (each.getAttribute("bgcolor") ?? ""));
         if (behind?.element.matches("span, mark")) {
             if (contrast(BLACK, behind.color) < READABLE) {
                 added.set(parentElement!.closest<HTMLElement>("span") ?? behind.element, text!.css);
             }
-        } else if (text && contrast(text.color, WHITE) < READABLE
-            && (Math.min(...text.color) >= NEARLY_WHITE || behind && contrast(text.color, behind.color) > contrast(text.color, WHITE))) {
+        } else if (
+            text &&
+            contrast(text.color, WHITE) < READABLE &&
+            (Math.min(...text.color) >= NEARLY_WHITE ||
+                (behind && contrast(text.color, behind.color) > contrast(text.color, WHITE)))
+        ) {
             dropped.add(text.element);
         }
     }
@@ -83,7 +98,9 @@ function cleanHtml(html: string): string {
     all("a").forEach((each) => ["class", "target", "rel"].forEach((name) => each.removeAttribute(name)));
     keepReadable(template.content);
     for (const { style } of all("[style]")) {
-        Object.entries(PLAIN).forEach(([name, plain]) => plain.test(style.getPropertyValue(name)) && style.removeProperty(name));
+        Object.entries(PLAIN).forEach(
+            ([name, plain]) => plain.test(style.getPropertyValue(name)) && style.removeProperty(name),
+        );
     }
     return template.innerHTML;
 }
@@ -94,7 +111,9 @@ function withoutEmptyStyles(content: Fragment): Fragment {
     content.forEach((node) => {
         const marks = node.marks.flatMap(({ type, attrs }) => {
             const given = Object.entries(attrs).filter(([, value]) => value !== "");
-            return type.name === "textStyle" && given.every(([, value]) => value === null) ? [] : type.create(Object.fromEntries(given));
+            return type.name === "textStyle" && given.every(([, value]) => value === null)
+                ? []
+                : type.create(Object.fromEntries(given));
         });
         nodes.push((node.isLeaf ? node : node.copy(withoutEmptyStyles(node.content))).mark(marks));
     });

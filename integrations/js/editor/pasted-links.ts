@@ -6,7 +6,13 @@ import { Plugin } from "prosemirror-state";
 
 function tiptapRules(editor: Editor): PasteRule[] {
     const link = editor.extensionManager.extensions.find(({ name }) => name === "link")!;
-    const context = { name: link.name, options: link.options as unknown, storage: {}, editor, type: editor.schema.marks["link"] };
+    const context = {
+        name: link.name,
+        options: link.options as unknown,
+        storage: {},
+        editor,
+        type: editor.schema.marks["link"],
+    };
     return getExtensionField<() => PasteRule[]>(link, "addPasteRules", context)();
 }
 
@@ -16,7 +22,8 @@ function linkOfAddress(editor: Editor, { content }: Slice): Mark | undefined {
     let link: Mark | undefined;
     content.descendants(({ marks }) => void (link ??= marks.find(({ type }) => type.name === "link")));
     const finds = ({ find }: PasteRule) =>
-        typeof find === "function" && (find(text) as PasteRuleMatch[] | undefined)?.some((match) => match.text === text);
+        typeof find === "function" &&
+        (find(text) as PasteRuleMatch[] | undefined)?.some((match) => match.text === text);
     return link && tiptapRules(editor).some(finds) ? link : undefined;
 }
 
@@ -27,17 +34,29 @@ export const PastedLinks = Extension.create({
     priority: 1001,
     addPasteRules() {
         const link = this.editor.schema.marks["link"]!;
-        return tiptapRules(this.editor).map(({ find, handler }) => new PasteRule({
-            find,
-            handler: (props) => (props.state.doc.rangeHasMark(props.range.from, props.range.to, link) ? undefined : handler(props)),
-        }));
+        return tiptapRules(this.editor).map(
+            ({ find, handler }) =>
+                new PasteRule({
+                    find,
+                    handler: (props) =>
+                        props.state.doc.rangeHasMark(props.range.from, props.range.to, link)
+                            ? undefined
+                            : handler(props),
+                }),
+        );
     },
     addProseMirrorPlugins() {
         const { editor } = this;
         // An address that is pasted over words links these.
-        return [new Plugin({ props: { handlePaste({ state }, _, slice) {
-            const link = state.selection.empty ? undefined : linkOfAddress(editor, slice);
-            return link !== undefined && editor.commands.setMark(link.type, link.attrs);
-        } } })];
+        return [
+            new Plugin({
+                props: {
+                    handlePaste({ state }, _, slice) {
+                        const link = state.selection.empty ? undefined : linkOfAddress(editor, slice);
+                        return link !== undefined && editor.commands.setMark(link.type, link.attrs);
+                    },
+                },
+            }),
+        ];
     },
 });

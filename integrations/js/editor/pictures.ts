@@ -28,12 +28,17 @@ async function asFile(picture: Blob): Promise<File> {
     if (picture instanceof File) {
         return picture;
     }
-    const type = await typeOf(picture) ?? "application/octet-stream";
+    const type = (await typeOf(picture)) ?? "application/octet-stream";
     return new File([picture], type.startsWith("image/") ? type.replace("/", ".") : "image", { type });
 }
 
-async function attach(container: Container, file: File, { maxBytes = MAX_BYTES }: Limits, texts: EditorMessages): Promise<string> {
-    if (!await typeOf(file)) {
+async function attach(
+    container: Container,
+    file: File,
+    { maxBytes = MAX_BYTES }: Limits,
+    texts: EditorMessages,
+): Promise<string> {
+    if (!(await typeOf(file))) {
         throw new Refusal(texts.editorWrongFormat);
     }
     if (!(file.size <= maxBytes)) {
@@ -45,12 +50,20 @@ async function attach(container: Container, file: File, { maxBytes = MAX_BYTES }
         return url;
     } catch (error) {
         const { status, retryable } = error as { status?: number; retryable?: boolean };
-        const reason = fullQuota(error) ? texts.editorStorageFull : status === 413 ? texts.editorTooLarge : retryable && texts.editorNoConnection;
+        const reason = fullQuota(error)
+            ? texts.editorStorageFull
+            : status === 413
+              ? texts.editorTooLarge
+              : retryable && texts.editorNoConnection;
         throw reason ? new Refusal(reason) : error;
     }
 }
 
-async function store(upload: NonNullable<EditorProperties["upload"]> | string, file: File, texts: EditorMessages): Promise<string> {
+async function store(
+    upload: NonNullable<EditorProperties["upload"]> | string,
+    file: File,
+    texts: EditorMessages,
+): Promise<string> {
     if (typeof upload === "string") {
         return post(upload, file, texts);
     }
@@ -67,8 +80,12 @@ async function store(upload: NonNullable<EditorProperties["upload"]> | string, f
     return url;
 }
 
-export function pictures(container: Container, destination: () => Destination | undefined, texts: () => EditorMessages,
-    report: (message: string) => void): Extension {
+export function pictures(
+    container: Container,
+    destination: () => Destination | undefined,
+    texts: () => EditorMessages,
+    report: (message: string) => void,
+): Extension {
     function required(): Destination {
         const target = destination();
         if (!target) {
@@ -81,7 +98,9 @@ export function pictures(container: Container, destination: () => Destination | 
         const file = await asFile(picture);
         const target = required();
         try {
-            const url = await (typeof target === "object" ? attach(container, file, target, texts()) : store(target, file, texts()));
+            const url = await (typeof target === "object"
+                ? attach(container, file, target, texts())
+                : store(target, file, texts()));
             if (!new Policy({}).acceptsUrl("image", "src", url, "image")) {
                 throw new TypeError(`upload must return a relative, http or https URL, was ${url.slice(0, 100)}`);
             }
@@ -90,7 +109,12 @@ export function pictures(container: Container, destination: () => Destination | 
             if (!(error instanceof Refusal)) {
                 console.error("thalweg-editor:", error);
             }
-            throw new Refusal(texts().editorUploadFailed(file.name, error instanceof Refusal ? error.message : texts().editorUploadAgain));
+            throw new Refusal(
+                texts().editorUploadFailed(
+                    file.name,
+                    error instanceof Refusal ? error.message : texts().editorUploadAgain,
+                ),
+            );
         }
     }
 
@@ -103,8 +127,13 @@ export function pictures(container: Container, destination: () => Destination | 
                 throw error;
             }
             const { name } = await asFile(file);
-            const reason = error instanceof DamagedImage ? texts().editorDamaged : OTHER_FORMAT.test(file.type) && texts().editorWrongFormat;
-            throw new Refusal(reason ? texts().editorUploadFailed(name, reason) : `${name}: ${texts().editorPictureFailed}`);
+            const reason =
+                error instanceof DamagedImage
+                    ? texts().editorDamaged
+                    : OTHER_FORMAT.test(file.type) && texts().editorWrongFormat;
+            throw new Refusal(
+                reason ? texts().editorUploadFailed(name, reason) : `${name}: ${texts().editorPictureFailed}`,
+            );
         }
     }
 
@@ -117,7 +146,13 @@ export function pictures(container: Container, destination: () => Destination | 
             if (code === "argument") {
                 console.error("thalweg-editor:", cause);
             }
-            report(cause instanceof Refusal ? message : message === NO_BYTES ? texts().editorPictureMissing : texts().editorPictureFailed);
+            report(
+                cause instanceof Refusal
+                    ? message
+                    : message === NO_BYTES
+                      ? texts().editorPictureMissing
+                      : texts().editorPictureFailed,
+            );
         },
     };
     uploaders.set(options, { upload, label: () => texts().editorUploading });

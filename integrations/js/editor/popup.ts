@@ -46,7 +46,11 @@ function swatchOf(color: string): HTMLElement {
 export class Popup {
     #open: { readonly box: HTMLElement; readonly opener: HTMLElement; readonly closed: AbortController } | undefined;
 
-    constructor(private readonly editor: Editor, private readonly parent: HTMLElement, private readonly report: (message: string) => void) {}
+    constructor(
+        private readonly editor: Editor,
+        private readonly parent: HTMLElement,
+        private readonly report: (message: string) => void,
+    ) {}
 
     /** The button whose menu or dialog is open. */
     get opener(): HTMLElement | undefined {
@@ -76,32 +80,44 @@ export class Popup {
         addEventListener("scroll", place, { ...options, capture: true });
         addEventListener("resize", place, options);
         // The user may go to another window to copy an address.
-        box.addEventListener("focusout", ({ relatedTarget }) =>
-            document.hasFocus() && !box.contains(relatedTarget as Node | null) && this.close(), options);
-        box.addEventListener("keydown", (event) => {
-            if (event.key === "Escape" && !isComposing(event) || event.key === "Tab" && box.role === "menu") {
-                event.preventDefault();
-                event.stopPropagation();
-                this.close();
-                origin.focus();
-            }
-        }, options);
+        box.addEventListener(
+            "focusout",
+            ({ relatedTarget }) => document.hasFocus() && !box.contains(relatedTarget as Node | null) && this.close(),
+            options,
+        );
+        box.addEventListener(
+            "keydown",
+            (event) => {
+                if ((event.key === "Escape" && !isComposing(event)) || (event.key === "Tab" && box.role === "menu")) {
+                    event.preventDefault();
+                    event.stopPropagation();
+                    this.close();
+                    origin.focus();
+                }
+            },
+            options,
+        );
         return closed.signal;
     }
 
     showMenu(menu: Menu, opener: HTMLElement, texts: Texts): void {
         const { editor } = this;
         const itemOf = (action: Action) => {
-            const item = button(action.swatch ? swatchOf(action.swatch) : action.icon && icon(action.icon), () => {
-                if (!isThere()) {
-                    this.close();
-                    editor.view.focus();
-                    this.report(texts.editorTargetGone);
-                } else if (action.enabled?.(editor) !== false) {
-                    this.close();
-                    perform(action, editor);
-                }
-            }, "quiet", false);
+            const item = button(
+                action.swatch ? swatchOf(action.swatch) : action.icon && icon(action.icon),
+                () => {
+                    if (!isThere()) {
+                        this.close();
+                        editor.view.focus();
+                        this.report(texts.editorTargetGone);
+                    } else if (action.enabled?.(editor) !== false) {
+                        this.close();
+                        perform(action, editor);
+                    }
+                },
+                "quiet",
+                false,
+            );
             item.append(labelOf(action, texts));
             setAttributes(item, {
                 "role": action.active ? "menuitemradio" : "menuitem",
@@ -113,10 +129,15 @@ export class Popup {
         };
         const groups = menu.groups.map((group) => group.map(itemOf));
         const items = groups.flat();
-        const box = h("div", "editor-popup", { "role": "menu", "aria-label": labelOf(menu, texts) },
-            ...groups.flatMap((group, i) => [i > 0 && h("div", "", { role: "separator" }), ...group]));
+        const box = h(
+            "div",
+            "editor-popup",
+            { "role": "menu", "aria-label": labelOf(menu, texts) },
+            ...groups.flatMap((group, i) => [i > 0 && h("div", "", { role: "separator" }), ...group]),
+        );
         box.addEventListener("keydown", (event) => moveFocus(event, items, "ArrowUp", "ArrowDown"));
-        const first = items.find((each) => each.ariaChecked === "true") ?? items.find((each) => !each.ariaDisabled) ?? items[0]!;
+        const first =
+            items.find((each) => each.ariaChecked === "true") ?? items.find((each) => !each.ariaDisabled) ?? items[0]!;
         const isThere = followTarget(editor, menu.scope ?? selected, this.#show(box, opener, first));
     }
 
@@ -124,8 +145,12 @@ export class Popup {
     ask(question: Question, opener: HTMLElement, texts: Texts): void {
         const { editor } = this;
         const error = h("div", "error", { role: "alert", id: elementId() });
-        const input = h("input", "input", { "type": "text", "autocomplete": "off", "aria-describedby": error.id,
-            ...(question.isAddress && { inputmode: "url", autocapitalize: "none", spellcheck: "false", dir: "ltr" }) });
+        const input = h("input", "input", {
+            "type": "text",
+            "autocomplete": "off",
+            "aria-describedby": error.id,
+            ...(question.isAddress && { inputmode: "url", autocapitalize: "none", spellcheck: "false", dir: "ltr" }),
+        });
         const leave = () => (this.close(), editor.view.focus());
         const answer = (value: string) => {
             const problem = isThere() ? question.answer(editor, value.trim()) : "editorTargetGone";
@@ -144,12 +169,32 @@ export class Popup {
                 answer(input.value);
             }
         });
-        const remove = question.remove && input.value !== "" && button(texts[question.remove], () => answer(""), "quiet", false);
-        const buttons = [remove, button(texts.cancel, leave, "", false), button(texts.save, () => answer(input.value), "primary", false)];
-        const closed = this.#show(h("div", "editor-popup", { "role": "dialog", "aria-label": labelOf(question, texts) },
-            h("label", "", {}, texts[question.field], input), error, h("div", "actions", {}, ...buttons)), opener, input);
+        const remove =
+            question.remove && input.value !== "" && button(texts[question.remove], () => answer(""), "quiet", false);
+        const buttons = [
+            remove,
+            button(texts.cancel, leave, "", false),
+            button(texts.save, () => answer(input.value), "primary", false),
+        ];
+        const closed = this.#show(
+            h(
+                "div",
+                "editor-popup",
+                { "role": "dialog", "aria-label": labelOf(question, texts) },
+                h("label", "", {}, texts[question.field], input),
+                error,
+                h("div", "actions", {}, ...buttons),
+            ),
+            opener,
+            input,
+        );
         // It stays open, because the next keys would replace whatever is selected now.
-        const isThere: () => boolean = followTarget(editor, question.scope ?? selected, closed, () => isThere() || setText(error, texts.editorTargetGone));
+        const isThere: () => boolean = followTarget(
+            editor,
+            question.scope ?? selected,
+            closed,
+            () => isThere() || setText(error, texts.editorTargetGone),
+        );
         input.select();
         this.#markSelection(closed);
     }

@@ -10,10 +10,17 @@ import { selected } from "./target.js";
 const MAX_WIDTH = 4000;
 
 export const LINK: Question = {
-    kind: "question", label: "editorLink", icon: icons.LINK, key: "K", field: "editorAddress", isAddress: true, remove: "editorRemoveLink",
+    kind: "question",
+    label: "editorLink",
+    icon: icons.LINK,
+    key: "K",
+    field: "editorAddress",
+    isAddress: true,
+    remove: "editorRemoveLink",
     active: is("link"),
     enabled: ({ state: { selection, schema } }) =>
-        selection.$from.parent.type.allowsMarkType(schema.marks["link"]!) || selection.$from.depth === 0 && !("node" in selection),
+        selection.$from.parent.type.allowsMarkType(schema.marks["link"]!) ||
+        (selection.$from.depth === 0 && !("node" in selection)),
     scope(state) {
         const link = state.selection.empty && getMarkRange(state.selection.$from, state.schema.marks["link"]!);
         return link ? [link] : selected(state);
@@ -29,14 +36,19 @@ export const LINK: Question = {
             const marks = [{ type: "link", attrs: { href } }];
             editor.chain().insertContent({ type: "text", text: address, marks }).unsetMark("link").run();
         } else {
-            (editor.state.selection.empty ? editor.chain().extendMarkRange("link") : editor.chain()).setLink({ href }).run();
+            (editor.state.selection.empty ? editor.chain().extendMarkRange("link") : editor.chain())
+                .setLink({ href })
+                .run();
         }
         return undefined;
     },
 };
 
 export const ALTERNATIVE: Question = {
-    kind: "question", label: "editorAlternative", icon: icons.ALTERNATIVE, field: "editorDescribePicture",
+    kind: "question",
+    label: "editorAlternative",
+    icon: icons.ALTERNATIVE,
+    field: "editorDescribePicture",
     enabled: is("image"),
     value: (editor) => String(editor.getAttributes("image")["alt"] ?? ""),
     answer: (editor, alt) => void editor.commands.updateAttributes("image", { alt }),
@@ -44,7 +56,11 @@ export const ALTERNATIVE: Question = {
 
 /* The height would distort the picture wherever the column is shown. */
 export const WIDTH: Question = {
-    kind: "question", label: "editorWidth", icon: icons.WIDTH, field: "editorWidthField", remove: "editorOriginalSize",
+    kind: "question",
+    label: "editorWidth",
+    icon: icons.WIDTH,
+    field: "editorWidthField",
+    remove: "editorOriginalSize",
     enabled: is("image"),
     value: (editor) => String(editor.getAttributes("image")["width"] ?? ""),
     answer(editor, value) {
@@ -55,6 +71,9 @@ export const WIDTH: Question = {
         if (value !== "" && !(Number(digits) <= (percent ? 100 : MAX_WIDTH))) {
             return "editorInvalidWidth";
         }
-        return void editor.commands.updateAttributes("image", { width: percent ? `${digits}%` : Number(digits) || null, height: null });
+        return void editor.commands.updateAttributes("image", {
+            width: percent ? `${digits}%` : Number(digits) || null,
+            height: null,
+        });
     },
 };

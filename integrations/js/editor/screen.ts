@@ -26,19 +26,27 @@ export function toggleFullScreen(editor: Editor): void {
         host.popover = null;
     });
     // The menus, the dialogs and the toolbar take this key first.
-    host.addEventListener("keydown", (event) => {
-        if (event.key === "Escape" && !isComposing(event)) {
-            event.preventDefault();
-            event.stopPropagation();
-            ended.abort();
-            editor.commands.scrollIntoView();
-        }
-    }, { signal });
+    host.addEventListener(
+        "keydown",
+        (event) => {
+            if (event.key === "Escape" && !isComposing(event)) {
+                event.preventDefault();
+                event.stopPropagation();
+                ended.abort();
+                editor.commands.scrollIntoView();
+            }
+        },
+        { signal },
+    );
     // It would cover the control that gets the focus, such as that of a new comment.
-    host.addEventListener("focusout", ({ relatedTarget }) => {
-        if (relatedTarget instanceof Node && !host.contains(relatedTarget)) {
-            ended.abort();
-            changed();
-        }
-    }, { signal });
+    host.addEventListener(
+        "focusout",
+        ({ relatedTarget }) => {
+            if (relatedTarget instanceof Node && !host.contains(relatedTarget)) {
+                ended.abort();
+                changed();
+            }
+        },
+        { signal },
+    );
 }

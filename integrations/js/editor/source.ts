@@ -33,19 +33,27 @@ export function textOf(container: Container, given: NonNullable<EditorProperties
     if (resolved?.kind === "missing" && handle === given) {
         return undefined;
     }
-    const text = (typeof given === "string" ? parts[given] : resolved?.kind === "structure" ? resolved.object : undefined) as SharedString | undefined;
+    const text = (
+        typeof given === "string" ? parts[given] : resolved?.kind === "structure" ? resolved.object : undefined
+    ) as SharedString | undefined;
     // The strings of two documents can have the same handle.
-    if (typeof text?.getIntervalCollection !== "function" || handle !== given && text !== given) {
-        throw new TypeError(`text must name a SharedString of the container, was ${handle.url ?? given}. `
-            + `It can also be such a string, or its handle. The parts are: ${Object.keys(parts).join(", ")}`);
+    if (typeof text?.getIntervalCollection !== "function" || (handle !== given && text !== given)) {
+        throw new TypeError(
+            `text must name a SharedString of the container, was ${handle.url ?? given}. ` +
+                `It can also be such a string, or its handle. The parts are: ${Object.keys(parts).join(", ")}`,
+        );
     }
     return text;
 }
 
-function instanceOf<T extends object>(Type: new (options: { container: Container; text: SharedString }) => T, container: Container, text: SharedString): T | undefined {
+function instanceOf<T extends object>(
+    Type: new (options: { container: Container; text: SharedString }) => T,
+    container: Container,
+    text: SharedString,
+): T | undefined {
     const instances = made.get(text) ?? new Map<object, object>();
     try {
-        const instance = instances.get(Type) as T | undefined ?? new Type({ container, text });
+        const instance = (instances.get(Type) as T | undefined) ?? new Type({ container, text });
         made.set(text, instances.set(Type, instance));
         madeByEditors.add(instance);
         return instance;
@@ -55,9 +63,14 @@ function instanceOf<T extends object>(Type: new (options: { container: Container
     }
 }
 
-export function sourceOf(container: Container, text: SharedString, { comments, suggestions }: EditorProperties): Source {
+export function sourceOf(
+    container: Container,
+    text: SharedString,
+    { comments, suggestions }: EditorProperties,
+): Source {
     // When a container or a text is replaced, the page may set the other properties later.
-    const own = [(typeof comments === "function" ? instanceOf(comments, container, text) : comments) ?? []].flat()
+    const own = [(typeof comments === "function" ? instanceOf(comments, container, text) : comments) ?? []]
+        .flat()
         .filter((each) => anchorsOf.get(each)?.text === text);
     const suggested = typeof suggestions === "function" ? instanceOf(suggestions, container, text) : suggestions;
     return {

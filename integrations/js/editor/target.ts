@@ -7,13 +7,17 @@ import type { EditorState } from "prosemirror-state";
 export type Scope = (state: EditorState) => readonly Range[];
 
 /** The selection, or the block with the caret. */
-export const selected: Scope = ({ selection: { empty, $head, ranges } }) => (empty && $head.parent.isTextblock
-    ? [{ from: $head.before(), to: $head.after() }] : ranges.map(({ $from, $to }) => ({ from: $from.pos, to: $to.pos })));
+export const selected: Scope = ({ selection: { empty, $head, ranges } }) =>
+    empty && $head.parent.isTextblock
+        ? [{ from: $head.before(), to: $head.after() }]
+        : ranges.map(({ $from, $to }) => ({ from: $from.pos, to: $to.pos }));
 
 /** The start of each selected cell, which is also gone when the cell has been merged into another. */
 export const selectedCells: Scope = (state) => {
     const starts = state.selection.ranges.flatMap(({ $from }) => {
-        const depth = Array.from({ length: $from.depth }, (_, i) => $from.depth - i).find((each) => "colspan" in $from.node(each).attrs);
+        const depth = Array.from({ length: $from.depth }, (_, i) => $from.depth - i).find(
+            (each) => "colspan" in $from.node(each).attrs,
+        );
         return depth === undefined ? [] : [{ from: $from.before(depth), to: $from.start(depth) }];
     });
     return starts.length > 0 ? starts : selected(state);
@@ -42,7 +46,10 @@ export function followTarget(editor: Editor, scope: Scope, signal: AbortSignal, 
     signal.addEventListener("abort", () => editor.off("transaction", follow));
     return () => {
         const present = scope(editor.state);
-        return !isDeleted && present.length === ranges.length
-            && present.every((one) => ranges.some((other) => one.from <= other.to && other.from <= one.to));
+        return (
+            !isDeleted &&
+            present.length === ranges.length &&
+            present.every((one) => ranges.some((other) => one.from <= other.to && other.from <= one.to))
+        );
     };
 }

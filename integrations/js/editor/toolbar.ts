@@ -28,14 +28,19 @@ export class Toolbar {
     #previousKey = "";
 
     /** @param reportLater shows a message wherever the user is by then */
-    constructor(private readonly editor: Editor, private readonly reportLater: (message: string) => void) {
+    constructor(
+        private readonly editor: Editor,
+        private readonly reportLater: (message: string) => void,
+    ) {
         const bar = this.#bar;
         this.#popup = new Popup(editor, this.element, (message) => this.report(message));
         // The text keeps the focus and its selection.
         bar.addEventListener("mousedown", (event) => event.target !== bar && event.preventDefault());
         bar.addEventListener("focusin", ({ target }) => this.#setTabStop(target as HTMLButtonElement));
         bar.addEventListener("keydown", (event) => {
-            const [previous, next] = bar.matches(":dir(rtl)") ? ["ArrowRight", "ArrowLeft"] as const : ["ArrowLeft", "ArrowRight"] as const;
+            const [previous, next] = bar.matches(":dir(rtl)")
+                ? (["ArrowRight", "ArrowLeft"] as const)
+                : (["ArrowLeft", "ArrowRight"] as const);
             moveFocus(event, this.#offered(), previous, next);
             if (event.key === "Escape") {
                 event.preventDefault();
@@ -55,12 +60,14 @@ export class Toolbar {
 
     #setTools(names: string | undefined): void {
         const hadFocus = this.element.matches(":focus-within");
-        const groups = toolsOf(this.#names = names);
+        const groups = toolsOf((this.#names = names));
         this.#popup.close();
         leaveFullScreen(this.editor);
         this.#current = undefined;
         this.#buttons = new Map(groups.flat().map((tool) => [tool, this.#buttonOf(tool)]));
-        this.#bar.replaceChildren(...groups.map((group) => h("div", "", {}, ...group.map((tool) => this.#buttons.get(tool)))));
+        this.#bar.replaceChildren(
+            ...groups.map((group) => h("div", "", {}, ...group.map((tool) => this.#buttons.get(tool)))),
+        );
         if (hadFocus) {
             this.editor.view.focus();
         }
@@ -90,10 +97,14 @@ export class Toolbar {
             editor.view.focus();
         } else if (tool.enabled?.(editor) !== false) {
             switch (tool.kind) {
-                case "action": return perform(tool, editor);
-                case "menu": return this.#popup.showMenu(tool, opener, this.#texts!);
-                case "question": return this.#popup.ask(tool, opener, this.#texts!);
-                case "file": return this.#choosePictures();
+                case "action":
+                    return perform(tool, editor);
+                case "menu":
+                    return this.#popup.showMenu(tool, opener, this.#texts!);
+                case "question":
+                    return this.#popup.ask(tool, opener, this.#texts!);
+                case "file":
+                    return this.#choosePictures();
             }
         }
     }
@@ -103,7 +114,10 @@ export class Toolbar {
         const input = h("input", "", { type: "file", accept: "image/*", multiple: true });
         input.addEventListener("change", () => {
             this.#alert.replaceChildren();
-            if (view.isDestroyed || !insertImages(input.files!, view.state.selection.to)(view.state, view.dispatch, view)) {
+            if (
+                view.isDestroyed ||
+                !insertImages(input.files!, view.state.selection.to)(view.state, view.dispatch, view)
+            ) {
                 this.reportLater(this.#texts!.editorPictureFailed);
             }
         });
@@ -119,7 +133,13 @@ export class Toolbar {
         if (altKey && key === "F10") {
             event.preventDefault();
             this.#current?.focus();
-        } else if (key === "k" && (isApple() ? event.metaKey : event.ctrlKey) && !altKey && !shiftKey && this.editor.view.editable) {
+        } else if (
+            key === "k" &&
+            (isApple() ? event.metaKey : event.ctrlKey) &&
+            !altKey &&
+            !shiftKey &&
+            this.editor.view.editable
+        ) {
             event.preventDefault();
             this.#use(LINK);
         }
@@ -129,7 +149,11 @@ export class Toolbar {
 
     /** Shows a message until the user dismisses it. */
     report(message: string): void {
-        const dismiss = iconButton(CLOSE, this.#texts!.editorDismiss, () => (this.#alert.replaceChildren(), this.editor.view.focus()));
+        const dismiss = iconButton(
+            CLOSE,
+            this.#texts!.editorDismiss,
+            () => (this.#alert.replaceChildren(), this.editor.view.focus()),
+        );
         this.#alert.replaceChildren(h("span", "", {}, message), dismiss);
     }
 

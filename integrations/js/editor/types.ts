@@ -58,7 +58,10 @@ export interface EditorProperties {
      *
      * Pictures have the formats and limits of `AttachedImages`.
      */
-    attachments?: boolean | { readonly maxBytes?: number | undefined; readonly maxSide?: number | undefined } | undefined;
+    attachments?:
+        | boolean
+        | { readonly maxBytes?: number | undefined; readonly maxSide?: number | undefined }
+        | undefined;
     /**
      * Stores a picture that the user has chosen, pasted or dropped, and returns its URL, which is relative or has `http` or `https`. The
      * user sees the message of an error. Without this function or `attachments`, users cannot add picture files. Pictures that pasted HTML names by such

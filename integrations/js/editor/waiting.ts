@@ -24,8 +24,13 @@ export class WaitingWords implements WaitingWork {
     #isTyped = true;
     #isWaiting = false;
 
-    constructor(private readonly container: Container, private readonly name: string, text: SharedString,
-        private readonly suggestions: Suggestions | undefined, private readonly view: () => EditorView | undefined) {
+    constructor(
+        private readonly container: Container,
+        private readonly name: string,
+        text: SharedString,
+        private readonly suggestions: Suggestions | undefined,
+        private readonly view: () => EditorView | undefined,
+    ) {
         const { editors } = displaysOf(container);
         const hold = () => this.#hold();
         editors.set(text.id, hold);
@@ -48,7 +53,12 @@ export class WaitingWords implements WaitingWork {
     }
 
     get value(): Kept {
-        const { view: { state: { doc } }, mirror } = this.#connection!;
+        const {
+            view: {
+                state: { doc },
+            },
+            mirror,
+        } = this.#connection!;
         const start = doc.content.findDiffStart(mirror.doc.content) ?? 0;
         const { a: end = 0, b: storedEnd = 0 } = doc.content.findDiffEnd(mirror.doc.content) ?? {};
         // The equal start and the equal end can overlap.
@@ -87,7 +97,13 @@ export class WaitingWords implements WaitingWork {
     #hold(): WaitingWork | undefined {
         const [connection, before] = [this.#connection, this.#before];
         // An input method delays the change, and would show it later.
-        if (!connection || !before || this.#isOvertaken || !this.#isTyped || connection.binding.delaying && !this.#isWaiting) {
+        if (
+            !connection ||
+            !before ||
+            this.#isOvertaken ||
+            !this.#isTyped ||
+            (connection.binding.delaying && !this.#isWaiting)
+        ) {
             return undefined;
         }
         this.#before = undefined;

@@ -5,4 +5,5 @@ import type { Person } from "./types.js";
 export const isDatabase = ({ id }: Pick<Person, "id">): boolean => id === "thalweg#database";
 
 /** Returns the name of a user in the language of the page. */
-export const nameOf = (user: Person, texts: Messages): string => (isDatabase(user) ? texts.databaseUser : user.name || texts.unknownUser);
+export const nameOf = (user: Person, texts: Messages): string =>
+    isDatabase(user) ? texts.databaseUser : user.name || texts.unknownUser;

@@ -21,9 +21,18 @@ export function updateAvatars(): void {
 }
 
 /** Creates a circle with the picture or the initials of a user, or with a robot for an agent. Screen readers skip it, so the name must be beside it. */
-export function avatar(user: Person, avatarOf?: CommonProperties["avatarOf"], color = `var(${variableOf(user.name)}, ${ownColorOf(user.name)})`): HTMLElement {
+export function avatar(
+    user: Person,
+    avatarOf?: CommonProperties["avatarOf"],
+    color = `var(${variableOf(user.name)}, ${ownColorOf(user.name)})`,
+): HTMLElement {
     const [first = "?", ...others] = user.name.split(/\s+/).flatMap((word) => /[\p{L}\p{N}]/u.exec(word)?.[0] ?? []);
-    const element = h("span", "avatar", { "aria-hidden": "true" }, isAgent(user) ? icon(ROBOT) : (first + (others.at(-1) ?? "")).toUpperCase());
+    const element = h(
+        "span",
+        "avatar",
+        { "aria-hidden": "true" },
+        isAgent(user) ? icon(ROBOT) : (first + (others.at(-1) ?? "")).toUpperCase(),
+    );
     element.style.backgroundColor = color;
     const src = !isAgent(user) && avatarOf?.(user);
     if (src) {

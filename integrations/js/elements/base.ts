@@ -73,19 +73,21 @@ export abstract class BaseElement extends Parent {
     readonly update = (): void => {
         if (!this.#scheduled) {
             this.#scheduled = true;
-            queueMicrotask(() => outsideZone(() => {
-                this.#scheduled = false;
-                if (this.isConnected) {
-                    if (this.#stale) {
-                        this.#stop();
-                        this.#unsubscribe = this.subscribe();
-                        this.#stale = false;
-                        this.#timer = setInterval(() => refreshTimes(this, this.language), REFRESH_MILLIS);
+            queueMicrotask(() =>
+                outsideZone(() => {
+                    this.#scheduled = false;
+                    if (this.isConnected) {
+                        if (this.#stale) {
+                            this.#stop();
+                            this.#unsubscribe = this.subscribe();
+                            this.#stale = false;
+                            this.#timer = setInterval(() => refreshTimes(this, this.language), REFRESH_MILLIS);
+                        }
+                        this.prepare?.();
+                        this.render();
                     }
-                    this.prepare?.();
-                    this.render();
-                }
-            }));
+                }),
+            );
         }
     };
 

@@ -29,7 +29,12 @@ export function setText(element: Element, text: string): void {
 }
 
 /** Creates an element. Each of the `classes` gets the prefix `thalweg-`. */
-export function h<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, classes = "", attributes: Attributes = {}, ...children: Child[]): HTMLElementTagNameMap[Tag] {
+export function h<Tag extends keyof HTMLElementTagNameMap>(
+    tag: Tag,
+    classes = "",
+    attributes: Attributes = {},
+    ...children: Child[]
+): HTMLElementTagNameMap[Tag] {
     const element = document.createElement(tag);
     setAttributes(element, { class: classes.replaceAll(/\S+/g, "thalweg-$&") || undefined, ...attributes });
     element.append(...children.filter((child) => child !== false && child !== undefined));
@@ -49,8 +54,19 @@ export function button(label: Child, action: () => void, classes = "", repeatabl
 
 /** Creates a decorative icon from the strokes of an SVG path in a square of 16 units. */
 export function icon(strokes: string): Element {
-    const [svg, path] = ["svg", "path"].map((tag) => document.createElementNS("http://www.w3.org/2000/svg", tag)) as [SVGElement, SVGElement];
-    setAttributes(svg, { "class": "thalweg-icon", "viewBox": "0 0 16 16", "width": "16", "height": "16", "fill": "none", "stroke": "currentColor", "aria-hidden": "true" });
+    const [svg, path] = ["svg", "path"].map((tag) => document.createElementNS("http://www.w3.org/2000/svg", tag)) as [
+        SVGElement,
+        SVGElement,
+    ];
+    setAttributes(svg, {
+        "class": "thalweg-icon",
+        "viewBox": "0 0 16 16",
+        "width": "16",
+        "height": "16",
+        "fill": "none",
+        "stroke": "currentColor",
+        "aria-hidden": "true",
+    });
     path.setAttribute("d", strokes);
     svg.append(path);
     return svg;
@@ -72,8 +88,16 @@ export function setChildren(parent: Element, given: readonly (Element | false | 
     const wanted = new Set<Node>(children);
     present.forEach((child) => wanted.has(child) || child.remove());
     const active = activeElement(parent.ownerDocument) ?? null;
-    const staying = inOrder(children, parent, children.find((child) => child.parentNode === parent && child.contains(active)), true);
-    children.reduceRight<Element | null>((next, child) => (staying.has(child) ? child : parent.insertBefore(child, next)), null);
+    const staying = inOrder(
+        children,
+        parent,
+        children.find((child) => child.parentNode === parent && child.contains(active)),
+        true,
+    );
+    children.reduceRight<Element | null>(
+        (next, child) => (staying.has(child) ? child : parent.insertBefore(child, next)),
+        null,
+    );
 }
 
 /** Safari ends a composition before the key that has ended it. */

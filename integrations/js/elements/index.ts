@@ -53,10 +53,14 @@ declare global {
 declare module "react" {
     namespace JSX {
         interface IntrinsicElements {
-            "thalweg-history": JsxProperties<HistoryProperties> & { "onthalweg-preview"?: (event: HTMLElementEventMap["thalweg-preview"]) => void };
+            "thalweg-history": JsxProperties<HistoryProperties> & {
+                "onthalweg-preview"?: (event: HTMLElementEventMap["thalweg-preview"]) => void;
+            };
             "thalweg-people": JsxProperties<PeopleProperties>;
             "thalweg-status": JsxProperties<StatusProperties>;
-            "thalweg-threads": JsxProperties<ThreadsProperties> & { "onthalweg-select"?: (event: HTMLElementEventMap["thalweg-select"]) => void };
+            "thalweg-threads": JsxProperties<ThreadsProperties> & {
+                "onthalweg-select"?: (event: HTMLElementEventMap["thalweg-select"]) => void;
+            };
         }
     }
 }

@@ -30,20 +30,36 @@ export class PeopleElement extends BaseElement implements PeopleProperties {
         const { container } = this;
         const listening = new AbortController();
         const options = { signal: listening.signal };
-        this.ownerDocument.addEventListener("click", (event) => (this.#more.open &&= event.composedPath().includes(this.#more)), options);
-        this.#more.addEventListener("keydown", (event) => {
-            if (event.key === "Escape" && this.#more.open) {
-                event.preventDefault();
-                this.#more.open = false;
-                this.#count.focus();
-            }
-        }, options);
-        this.#count.addEventListener("click", () => {
-            const { left } = this.#count.getBoundingClientRect();
-            this.#others.style.inset = left < innerWidth / 2 ? "100% auto auto 0" : "100% 0 auto auto";
-        }, options);
-        return all(() => listening.abort(), container && usersOf(container).watch(), container && watchPresence(container, SELECTION, this.update),
-            container?.on("connectionStateChanged", this.update));
+        this.ownerDocument.addEventListener(
+            "click",
+            (event) => (this.#more.open &&= event.composedPath().includes(this.#more)),
+            options,
+        );
+        this.#more.addEventListener(
+            "keydown",
+            (event) => {
+                if (event.key === "Escape" && this.#more.open) {
+                    event.preventDefault();
+                    this.#more.open = false;
+                    this.#count.focus();
+                }
+            },
+            options,
+        );
+        this.#count.addEventListener(
+            "click",
+            () => {
+                const { left } = this.#count.getBoundingClientRect();
+                this.#others.style.inset = left < innerWidth / 2 ? "100% auto auto 0" : "100% 0 auto auto";
+            },
+            options,
+        );
+        return all(
+            () => listening.abort(),
+            container && usersOf(container).watch(),
+            container && watchPresence(container, SELECTION, this.update),
+            container?.on("connectionStateChanged", this.update),
+        );
     }
 
     protected render(): void {
@@ -59,11 +75,19 @@ export class PeopleElement extends BaseElement implements PeopleProperties {
         const items = people.map(({ user, self, picture, color }, index) => {
             const name = nameOf(user, texts);
             const label = self ? texts.peopleSelf(name) : name;
-            return h("li", "", { title: label }, avatar(user, () => picture, color), h("bdi", index < max ? "visually-hidden" : "", {}, label));
+            return h(
+                "li",
+                "",
+                { title: label },
+                avatar(user, () => picture, color),
+                h("bdi", index < max ? "visually-hidden" : "", {}, label),
+            );
         });
         const others = items.splice(max);
         setAttributes(this.#list, { "aria-label": texts.people });
-        [this.#count, this.#others].forEach((element) => setAttributes(element, { "aria-label": texts.peopleMore(others.length) }));
+        [this.#count, this.#others].forEach((element) =>
+            setAttributes(element, { "aria-label": texts.peopleMore(others.length) }),
+        );
         setText(this.#count, `+${others.length}`);
         setChildren(this.#list, items);
         setChildren(this.#others, others);
@@ -83,8 +107,14 @@ export class PeopleElement extends BaseElement implements PeopleProperties {
                 this.#colors.set(name, safeColor(memberOf(value, "color")));
             }
         }
-        return container.audience.members()
-            .map(({ id, name }) => ({ user: { id, name }, self: id === myself?.id, picture: this.avatarOf?.({ id, name }), color: this.#colors.get(name) }))
+        return container.audience
+            .members()
+            .map(({ id, name }) => ({
+                user: { id, name },
+                self: id === myself?.id,
+                picture: this.avatarOf?.({ id, name }),
+                color: this.#colors.get(name),
+            }))
             .sort((one, other) => Number(other.self) - Number(one.self));
     }
 }

@@ -12,7 +12,7 @@ export type ReasonKey = Extract<keyof Messages, `reason${string}`>;
 export function reasonKeyOf(problem: Labelled): ReasonKey | undefined {
     const key = identify(problem)?.key;
     // A later backend can have further keys.
-    return key?.startsWith("reason") && Object.hasOwn(status.en, key) ? key as ReasonKey : undefined;
+    return key?.startsWith("reason") && Object.hasOwn(status.en, key) ? (key as ReasonKey) : undefined;
 }
 
 /**
@@ -32,5 +32,5 @@ export function linkReason(problem: Labelled, texts: Messages): string | undefin
 /** Returns what a user reads about a rejection. */
 export function plainReason(problem: Labelled, texts: Messages): string {
     const key = reasonKeyOf(problem);
-    return key ? texts[key] : linkReason(problem, texts) ?? problem.reason;
+    return key ? texts[key] : (linkReason(problem, texts) ?? problem.reason);
 }

@@ -6,12 +6,16 @@ const MINUTE = 60_000;
 const HOUR = 60 * MINUTE;
 const DAY = 24 * HOUR;
 
-const formats: Record<string, { relative: Intl.RelativeTimeFormat; date: Intl.DateTimeFormat; exact: Intl.DateTimeFormat }> = {};
-const formatsOf = (language: string) => (formats[language] ??= {
-    relative: new Intl.RelativeTimeFormat(language, { numeric: "auto", style: "short" }),
-    date: new Intl.DateTimeFormat(language, { dateStyle: "medium" }),
-    exact: new Intl.DateTimeFormat(language, { dateStyle: "long", timeStyle: "short" }),
-});
+const formats: Record<
+    string,
+    { relative: Intl.RelativeTimeFormat; date: Intl.DateTimeFormat; exact: Intl.DateTimeFormat }
+> = {};
+const formatsOf = (language: string) =>
+    (formats[language] ??= {
+        relative: new Intl.RelativeTimeFormat(language, { numeric: "auto", style: "short" }),
+        date: new Intl.DateTimeFormat(language, { dateStyle: "medium" }),
+        exact: new Intl.DateTimeFormat(language, { dateStyle: "long", timeStyle: "short" }),
+    });
 const midnightBefore = (millis: number) => new Date(millis).setHours(0, 0, 0, 0);
 
 function inWords(millis: number, language: string): string {
@@ -33,10 +37,18 @@ function inWords(millis: number, language: string): string {
 /** Creates a relative time with the exact one as its title. It is empty for a number that is no time. */
 export function relativeTime(millis: number, language: string): HTMLElement {
     const date = new Date(millis);
-    return Number.isNaN(date.getTime()) ? h("span")
-        : h("time", "time", { datetime: date.toISOString(), title: formatsOf(language).exact.format(date) }, inWords(millis, language));
+    return Number.isNaN(date.getTime())
+        ? h("span")
+        : h(
+              "time",
+              "time",
+              { datetime: date.toISOString(), title: formatsOf(language).exact.format(date) },
+              inWords(millis, language),
+          );
 }
 
 export function refreshTimes(root: Element, language: string): void {
-    root.querySelectorAll<HTMLTimeElement>("time.thalweg-time").forEach((time) => setText(time, inWords(Date.parse(time.dateTime), language)));
+    root.querySelectorAll<HTMLTimeElement>("time.thalweg-time").forEach((time) =>
+        setText(time, inWords(Date.parse(time.dateTime), language)),
+    );
 }

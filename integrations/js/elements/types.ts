@@ -18,7 +18,7 @@ export type JsxProperties<Properties> = Properties & {
     [Name in "id" | "className" | "class" | "lang" | "dir" | "title" | "slot"]?: string | undefined;
 } & {
     key?: string | number | undefined;
-    ref?: { current: HTMLElement | null } | ((element: HTMLElement & Properties | null) => void) | undefined;
+    ref?: { current: HTMLElement | null } | ((element: (HTMLElement & Properties) | null) => void) | undefined;
     style?: object | undefined;
     hidden?: boolean | undefined;
 };

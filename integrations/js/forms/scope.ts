@@ -31,9 +31,13 @@ export abstract class Scope {
      * @param options its functions are read anew for each call
      * @param outer the scope of the list, if the value is one of its rows
      */
-    constructor(readonly source: Source, readonly options: Omit<FormOptions, "value">, outer?: Scope) {
+    constructor(
+        readonly source: Source,
+        readonly options: Omit<FormOptions, "value">,
+        outer?: Scope,
+    ) {
         this.container = outer?.container ?? options.container;
-        this.part = outer ? outer.part : options.part ?? partOf(this.container.initialObjects, source.value);
+        this.part = outer ? outer.part : (options.part ?? partOf(this.container.initialObjects, source.value));
         this.page = pageOf(this.container);
         this.isInRow = outer !== undefined || source.path(false).some((key) => /^\d+$/.test(key));
     }
@@ -86,7 +90,9 @@ export abstract class Scope {
                 return INCOMPLETE;
             }
             if (!this.source.removed()) {
-                console.error(`Thalweg could not save "${name}": ${error instanceof Error ? error.message : String(error)}`);
+                console.error(
+                    `Thalweg could not save "${name}": ${error instanceof Error ? error.message : String(error)}`,
+                );
             }
             return FAILED;
         }

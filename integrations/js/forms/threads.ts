@@ -4,7 +4,11 @@ import { setAttribute } from "./browser/marks.js";
 import type { FormOptions } from "./options.js";
 
 /** Lets users start threads on controls or a row, and marks these with the number of their open threads. */
-export function markThreads(elements: readonly Element[], edited: Edited, comments: FormOptions["comments"]): Unsubscribe {
+export function markThreads(
+    elements: readonly Element[],
+    edited: Edited,
+    comments: FormOptions["comments"],
+): Unsubscribe {
     const show = (count: number) =>
         elements.forEach((element) => setAttribute(element, "data-thalweg-threads", count > 0 ? String(count) : ""));
     const mark = () => {

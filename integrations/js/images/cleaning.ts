@@ -18,7 +18,9 @@ const DRAWINGS = ["BM", "\0\0[\x01\x02]\0"];
 const MARKUP = ["(\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\0\\s]*(<|$)", "\x1f\x8b"];
 
 async function begins(file: Blob, patterns: readonly string[]): Promise<boolean> {
-    return new RegExp(`^(${patterns.join("|")})`, "s").test(String.fromCharCode(...new Uint8Array(await file.slice(0, 256).arrayBuffer())));
+    return new RegExp(`^(${patterns.join("|")})`, "s").test(
+        String.fromCharCode(...new Uint8Array(await file.slice(0, 256).arrayBuffer())),
+    );
 }
 
 /**
@@ -37,8 +39,8 @@ export async function cleanImage(file: Blob, { maxSide = Infinity }: CleanOption
     }
     const type = await typeOf(file);
     if (!canStrip(type)) {
-        const target = type ? "image/webp" : await begins(file, DRAWINGS) ? "image/png" : undefined;
-        if (!target && !await begins(file, PHOTOS)) {
+        const target = type ? "image/webp" : (await begins(file, DRAWINGS)) ? "image/png" : undefined;
+        if (!target && !(await begins(file, PHOTOS))) {
             throw new TypeError(UNKNOWN_FORMAT);
         }
         return drawn(await decoded(file), maxSide, target);
@@ -56,17 +58,24 @@ export async function cleanImage(file: Blob, { maxSide = Infinity }: CleanOption
 
 /** Returns a picture as {@link cleanImage} does, with the name that it has. SVG is returned unchanged. */
 export async function withoutMetadata(file: Blob, options?: CleanOptions): Promise<Blob> {
-    const clean = file.type === "image/svg+xml" && await begins(file, MARKUP) ? file : await cleanImage(file, options);
+    const clean =
+        file.type === "image/svg+xml" && (await begins(file, MARKUP)) ? file : await cleanImage(file, options);
     if (clean === file || !(file instanceof File)) {
         return clean;
     }
     // Servers take the format from the name, and a browser that cannot write a format writes PNG.
-    const name = clean.type === await typeOf(file) ? file.name : file.name.replace(/(\.\w+)?$/, clean.type.replace("image/", "."));
+    const name =
+        clean.type === (await typeOf(file))
+            ? file.name
+            : file.name.replace(/(\.\w+)?$/, clean.type.replace("image/", "."));
     return new File([clean], name, { type: clean.type });
 }
 
 /* Decoding applies the orientation. */
-const decoded = (file: Blob) => createImageBitmap(file).catch((cause: unknown) => Promise.reject(new TypeError("this browser cannot read it", { cause })));
+const decoded = (file: Blob) =>
+    createImageBitmap(file).catch((cause: unknown) =>
+        Promise.reject(new TypeError("this browser cannot read it", { cause })),
+    );
 
 function isOpaque({ data }: ImageData): boolean {
     let alpha = 3;
@@ -80,7 +89,9 @@ function isOpaque({ data }: ImageData): boolean {
 function drawn(bitmap: ImageBitmap, maxSide: number, type: string | undefined): Promise<Blob> {
     try {
         const scale = Math.min(1, Math.floor(maxSide) / Math.max(bitmap.width, bitmap.height));
-        const [width, height] = [bitmap.width, bitmap.height].map((pixels) => Math.max(1, Math.round(pixels * scale))) as [number, number];
+        const [width, height] = [bitmap.width, bitmap.height].map((pixels) =>
+            Math.max(1, Math.round(pixels * scale)),
+        ) as [number, number];
         const canvas = new OffscreenCanvas(width, height);
         const context = canvas.getContext("2d");
         // Against fingerprinting, some browsers slightly change what is read from a canvas, and others replace it by stripes.
@@ -89,7 +100,10 @@ function drawn(bitmap: ImageBitmap, maxSide: number, type: string | undefined): 
         }
         context.imageSmoothingQuality = "high";
         context.drawImage(bitmap, 0, 0, width, height);
-        return canvas.convertToBlob({ type: type ?? (isOpaque(context.getImageData(0, 0, width, height)) ? "image/jpeg" : "image/png"), quality: QUALITY });
+        return canvas.convertToBlob({
+            type: type ?? (isOpaque(context.getImageData(0, 0, width, height)) ? "image/jpeg" : "image/png"),
+            quality: QUALITY,
+        });
     } finally {
         bitmap.close();
     }

@@ -25,7 +25,11 @@ function embed(image: Element, path: string, bytes: Uint8Array): void {
  *
  * @returns all paths
  */
-export function embedImages(html: ParentNode, container: Container, loaded: (path: string) => Uint8Array | undefined): string[] {
+export function embedImages(
+    html: ParentNode,
+    container: Container,
+    loaded: (path: string) => Uint8Array | undefined,
+): string[] {
     const paths: string[] = [];
     late = new Map();
     for (const image of html.querySelectorAll("img")) {
@@ -62,10 +66,14 @@ export async function contentOf(file: Blob): Promise<Blob> {
 /** Writes the clipboard again when the images of a copy have arrived. Call it after the editor has handled the event. */
 export function completeCopy({ type, clipboardData }: ClipboardEvent, page: Document, container: Container): void {
     const template = page.createElement("template");
-    template.innerHTML = late.size > 0 && clipboardData?.getData("text/html") || "";
+    template.innerHTML = (late.size > 0 && clipboardData?.getData("text/html")) || "";
     const downloads = [...template.content.querySelectorAll("img")].flatMap((image) => {
         const path = image.getAttribute("src") ?? "";
-        return late.get(path)?.().then((bytes) => embed(image, path, bytes)) ?? [];
+        return (
+            late
+                .get(path)?.()
+                .then((bytes) => embed(image, path, bytes)) ?? []
+        );
     });
     if (downloads.length === 0) {
         return;
@@ -76,10 +84,14 @@ export function completeCopy({ type, clipboardData }: ClipboardEvent, page: Docu
     ["copy", "cut"].forEach((name) => page.addEventListener(name, () => superseded.abort(), options));
     page.defaultView?.addEventListener("blur", () => superseded.abort(), { signal: superseded.signal });
     const arrived = Promise.allSettled(downloads);
-    const html = arrived.then(() => (superseded.signal.throwIfAborted(), new Blob([template.innerHTML], { type: "text/html" })));
+    const html = arrived.then(
+        () => (superseded.signal.throwIfAborted(), new Blob([template.innerHTML], { type: "text/html" })),
+    );
     const text = new Blob([clipboardData!.getData("text/plain")], { type: "text/plain" });
     // Browsers permit this only during the event, and only in secure origins.
-    const written = page.defaultView?.navigator.clipboard?.write?.([new ClipboardItem({ "text/html": html, "text/plain": text })]);
+    const written = page.defaultView?.navigator.clipboard?.write?.([
+        new ClipboardItem({ "text/html": html, "text/plain": text }),
+    ]);
     // Until then, the images of a cut are neither in the text nor on the clipboard.
     workOf(container).set(template, type === "cut" ? { kind: "images" } : undefined);
     void Promise.allSettled([html, written]).then(() => {

@@ -4,8 +4,11 @@ import { loadBlob } from "../stores/handles.js";
 import type { Container, Handle } from "../thalweg.js";
 import { downloadsOf } from "./downloads.js";
 
-const PLACEHOLDER = "data:image/svg+xml,"
-    + encodeURIComponent('<svg xmlns="http://www.w3.org/2000/svg" width="96" height="64"><rect width="96" height="64" fill="#8884"/></svg>');
+const PLACEHOLDER =
+    "data:image/svg+xml," +
+    encodeURIComponent(
+        '<svg xmlns="http://www.w3.org/2000/svg" width="96" height="64"><rect width="96" height="64" fill="#8884"/></svg>',
+    );
 
 export const isAttachment = (source: string) => /^\/_blobs\/[\w-]+$/.test(source);
 export const handleOf = (path: string) => ({ type: "__fluid_handle__", url: path }) as Handle;
@@ -38,7 +41,11 @@ export class Display {
     readonly #pictures = new Map<string, Picture>();
     readonly #observer = new MutationObserver((records) => this.#changed(records));
 
-    constructor(private readonly root: Element, private readonly container: Container, private readonly onShown?: (path: string) => void) {
+    constructor(
+        private readonly root: Element,
+        private readonly container: Container,
+        private readonly onShown?: (path: string) => void,
+    ) {
         this.#observer.observe(root, { subtree: true, childList: true, attributeFilter: ["src"] });
         root.addEventListener("error", this.#refused, true);
         this.#search(root);
@@ -100,7 +107,7 @@ export class Display {
     #search(node: Node): void {
         for (const element of imagesIn(node)) {
             const source = element.getAttribute("src") ?? "";
-            const path = source === PLACEHOLDER && left.get(element) || source;
+            const path = (source === PLACEHOLDER && left.get(element)) || source;
             left.delete(element);
             if (isAttachment(path)) {
                 this.#pictures.forEach(({ elements }) => elements.delete(element));
@@ -115,17 +122,28 @@ export class Display {
     #load(path: string): Picture {
         const picture: Picture = { elements: new Set() };
         this.#pictures.set(path, picture);
-        picture.stop = loadBlob(this.container, handleOf(path), "application/octet-stream", ({ url }, bytes) => {
-            this.update();
-            Object.assign(picture, { url, bytes, failed: !url });
-            picture.elements.forEach((element) => show(element, picture));
-        }, (signal) => downloadsOf(this.container).add(picture.elements, signal, () => this.container.readBlob(handleOf(path))));
+        picture.stop = loadBlob(
+            this.container,
+            handleOf(path),
+            "application/octet-stream",
+            ({ url }, bytes) => {
+                this.update();
+                Object.assign(picture, { url, bytes, failed: !url });
+                picture.elements.forEach((element) => show(element, picture));
+            },
+            (signal) =>
+                downloadsOf(this.container).add(picture.elements, signal, () =>
+                    this.container.readBlob(handleOf(path)),
+                ),
+        );
         return picture;
     }
 }
 
 function imagesIn(node: Node): Element[] {
-    return node.nodeName === "IMG" ? [node as Element] : [...(node as Partial<Element>).querySelectorAll?.("img") ?? []];
+    return node.nodeName === "IMG"
+        ? [node as Element]
+        : [...((node as Partial<Element>).querySelectorAll?.("img") ?? [])];
 }
 
 function show(element: Element, { url, failed }: Picture): void {

@@ -40,11 +40,14 @@ class Downloads {
             const download: Download = {
                 elements,
                 signal,
-                start: () => void read().then(resolve, reject).then(() => {
-                    this.#running.delete(download);
-                    [this.#progress, this.#first] = [Date.now(), false];
-                    this.#advance();
-                }),
+                start: () =>
+                    void read()
+                        .then(resolve, reject)
+                        .then(() => {
+                            this.#running.delete(download);
+                            [this.#progress, this.#first] = [Date.now(), false];
+                            this.#advance();
+                        }),
             };
             this.#waiting.add(download);
         });
@@ -83,7 +86,10 @@ function distance({ elements }: Download): number {
         const [box] = element.getClientRects();
         const page = element.ownerDocument.defaultView;
         if (box && page) {
-            nearest = Math.min(nearest, Math.max(0, box.top - page.innerHeight, -box.bottom, box.left - page.innerWidth, -box.right));
+            nearest = Math.min(
+                nearest,
+                Math.max(0, box.top - page.innerHeight, -box.bottom, box.left - page.innerWidth, -box.right),
+            );
         }
     }
     return nearest;

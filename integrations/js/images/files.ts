@@ -1,6 +1,12 @@
 // The formats of images that every reader shows, and their data URLs.
 
-const SIGNATURES = Object.entries({ png: /^\x89PNG/, jpeg: /^\xFF\xD8\xFF/, gif: /^GIF8/, webp: /^RIFF.{4}WEBP/s, avif: /^.{4}ftypavi[fs]/s });
+const SIGNATURES = Object.entries({
+    png: /^\x89PNG/,
+    jpeg: /^\xFF\xD8\xFF/,
+    gif: /^GIF8/,
+    webp: /^RIFF.{4}WEBP/s,
+    avif: /^.{4}ftypavi[fs]/s,
+});
 /* A function accepts a limited number of arguments. */
 const CHUNK = 8192;
 
@@ -16,7 +22,8 @@ export function imageType(bytes: Uint8Array): string | undefined {
     return found && `image/${found[0]}`;
 }
 
-export const typeOf = async (file: Blob): Promise<string | undefined> => imageType(new Uint8Array(await file.slice(0, 12).arrayBuffer()));
+export const typeOf = async (file: Blob): Promise<string | undefined> =>
+    imageType(new Uint8Array(await file.slice(0, 12).arrayBuffer()));
 
 export function toDataUrl(bytes: Uint8Array): string | undefined {
     const type = imageType(bytes);
@@ -31,7 +38,11 @@ export function toDataUrl(bytes: Uint8Array): string | undefined {
 export function fromDataUrl(url: string): Blob | undefined {
     const [start] = /^data:[^,]*;base64,/i.exec(url) ?? [];
     try {
-        return start ? new Blob([Uint8Array.from(atob(decodeURIComponent(url.slice(start.length))), (each) => each.charCodeAt(0))]) : undefined;
+        return start
+            ? new Blob([
+                  Uint8Array.from(atob(decodeURIComponent(url.slice(start.length))), (each) => each.charCodeAt(0)),
+              ])
+            : undefined;
     } catch {
         return undefined;
     }

@@ -73,14 +73,18 @@ const key = new PluginKey<readonly Waiting[]>("thalwegImages");
 /* A file without a type may be an image, too. */
 const IMAGE_TYPE = /^(image\/(png|jpeg|gif|webp|avif|bmp))?$/;
 /* Addresses that mean something only on the author's device, or inside the program that has copied them. */
-const LOCAL = /^\s*($|(file|blob|cid|webkit-fake-url|ms-clipboard-file|x-apple-[\w-]+|content|imap|mailbox):|[a-z]:[\\/]|\\\\)/i;
+const LOCAL =
+    /^\s*($|(file|blob|cid|webkit-fake-url|ms-clipboard-file|x-apple-[\w-]+|content|imap|mailbox):|[a-z]:[\\/]|\\\\)/i;
 /* The attachments that each document is known to name, although their bytes may not have arrived. */
 const named = new WeakMap<Container, Set<string>>();
 
 function imageNode(schema: Schema): NodeType {
     const type = schema.nodes["image"];
     if (!type?.isLeaf || !type.spec.attrs?.["src"]) {
-        throw Object.assign(new RangeError("the schema must have a node named image, with the attribute src and without content"), { code: "argument" });
+        throw Object.assign(
+            new RangeError("the schema must have a node named image, with the attribute src and without content"),
+            { code: "argument" },
+        );
     }
     return type;
 }
@@ -98,11 +102,14 @@ function add(tr: Transaction, upload: Upload, position: number): Transaction {
 /** Inserts an image, and returns the position behind it. A caret at its place ends up in a text behind it. */
 function insert(tr: Transaction, image: Node, position: number): number {
     const atCaret = tr.selection.empty && tr.selection.from === position;
-    const from = (tr.doc.resolve(position).parentOffset === 0 ? insertPoint(tr.doc, position, image.type) : null) ?? position;
+    const from =
+        (tr.doc.resolve(position).parentOffset === 0 ? insertPoint(tr.doc, position, image.type) : null) ?? position;
     let behind = position;
-    tr.insert(from, image).mapping.maps[0]?.forEach((_, __, start, end) => tr.doc.nodesBetween(start, end, (node, at) => {
-        behind = node.eq(image) && at >= start ? at + node.nodeSize : behind;
-    }));
+    tr.insert(from, image).mapping.maps[0]?.forEach((_, __, start, end) =>
+        tr.doc.nodesBetween(start, end, (node, at) => {
+            behind = node.eq(image) && at >= start ? at + node.nodeSize : behind;
+        }),
+    );
     if (atCaret && tr.selection.from < behind) {
         const place = tr.doc.resolve(behind);
         const paragraph = place.parent.contentMatchAt(place.index()).defaultType;
@@ -130,7 +137,9 @@ export function insertImages(files: Iterable<Blob>, position?: number): Command 
         if (dispatch) {
             endUndoStep(state);
             // Files that will be refused replace nothing.
-            const replaces = position === undefined && all.some(({ size, type }) => size <= uploads.maxBytes && IMAGE_TYPE.test(type));
+            const replaces =
+                position === undefined &&
+                all.some(({ size, type }) => size <= uploads.maxBytes && IMAGE_TYPE.test(type));
             const tr = replaces ? state.tr.deleteSelection() : state.tr;
             const action = { edited: tr.docChanged };
             all.forEach((file) => add(tr, { file, attrs: {}, action }, position ?? tr.selection.to));
@@ -143,17 +152,23 @@ export function insertImages(files: Iterable<Blob>, position?: number): Command 
 /* Office programs and editors add a picture of what they copy. A browser adds the address of the picture that it copies. */
 function imageFiles(data: DataTransfer | null, { content }: Slice): File[] {
     const html = data?.getData("text/html");
-    return !data || html && (html.includes("data-pm-slice") || content.textBetween(0, content.size).trim()) ? []
+    return !data || (html && (html.includes("data-pm-slice") || content.textBetween(0, content.size).trim()))
+        ? []
         : [...data.files].filter(({ type }) => type.startsWith("image/"));
 }
 
 /* The message of a failed request has its address, and perhaps the page of a proxy. */
 function reasonOf(error: Error & { status?: number }): string {
     const { message, status } = error;
-    return !/^(GET|POST) /.test(message) ? message
-        : fullQuota(error) ? "the storage is full"
-        : status === 413 ? "it is too large for the server"
-        : status ? `the server has refused it with the status ${status}` : "the server cannot be reached";
+    return !/^(GET|POST) /.test(message)
+        ? message
+        : fullQuota(error)
+          ? "the storage is full"
+          : status === 413
+            ? "it is too large for the server"
+            : status
+              ? `the server has refused it with the status ${status}`
+              : "the server cannot be reached";
 }
 
 /**
@@ -183,7 +198,10 @@ export function attachedImages(options: ImageOptions): Plugin {
 function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
     const { container, maxBytes = MAX_BYTES, prepare, onError = console.error } = options;
     if (typeof container?.uploadBlob !== "function") {
-        throw Object.assign(new TypeError("container must be a service document; local-first texts have no attachments"), { code: "argument" });
+        throw Object.assign(
+            new TypeError("container must be a service document; local-first texts have no attachments"),
+            { code: "argument" },
+        );
     }
     const uploader = uploaders.get(options);
     const known = named.get(container) ?? new Set<string>();
@@ -271,7 +289,10 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
     /* The status offers the file if the application may no longer show errors, or never does. A full quota has its own notice. */
     function giveBack(failed: Upload, error: Error): void {
         const isInvalid = error instanceof RangeError || error instanceof TypeError;
-        if (failed.file.size > 0 && (!seen || !current?.view.dom.isConnected || !options.onError && !isInvalid && !fullQuota(error))) {
+        if (
+            failed.file.size > 0 &&
+            (!seen || !current?.view.dom.isConnected || (!options.onError && !isInvalid && !fullQuota(error)))
+        ) {
             workOf(container).set(failed, { kind: "file", file: failed.file });
         }
         report(failed.file, error);
@@ -280,8 +301,12 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
     function continueWithout(last: EditorState): void {
         const waiting = key.getState(last)?.filter((each) => isDue(each.upload)) ?? [];
         if (waiting.length > 0 && !container.disposed) {
-            continueUnseen(last, imagePlugin(options, false), (tr) => waiting.reduce((next, each) => add(next, each.upload, each.position), tr),
-                (state) => key.getState(state)!.length === 0);
+            continueUnseen(
+                last,
+                imagePlugin(options, false),
+                (tr) => waiting.reduce((next, each) => add(next, each.upload, each.position), tr),
+                (state) => key.getState(state)!.length === 0,
+            );
         }
     }
 
@@ -291,7 +316,7 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
 
     function undo(dryRun: boolean): boolean {
         const state = current?.view.state;
-        const waiting = state && key.getState(state) || [];
+        const waiting = (state && key.getState(state)) || [];
         const last = waiting.at(-1);
         // Later edits are undone first.
         if (!last || last.before?.eq(state!.doc) === false) {
@@ -309,11 +334,18 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
         const source = image.getAttribute("src") ?? "";
         const path = image.getAttribute(PATH) ?? source;
         // An erasure deletes an image that was cut, and the client only sees its connection end.
-        const doubtful = path !== source && source.length * 0.75 <= maxBytes
-            && container.connectionState === "connected" && copied.get(path) !== container.clientId;
+        const doubtful =
+            path !== source &&
+            source.length * 0.75 <= maxBytes &&
+            container.connectionState === "connected" &&
+            copied.get(path) !== container.clientId;
         if (isAttachment(path) && !doubtful && (known.has(path) || container.resolve(handleOf(path)).kind === "blob")) {
             image.setAttribute("src", path);
-        } else if (isAttachment(source) || /^data:/i.test(source) || image.hasAttribute("src") && LOCAL.test(source)) {
+        } else if (
+            isAttachment(source) ||
+            /^data:/i.test(source) ||
+            (image.hasAttribute("src") && LOCAL.test(source))
+        ) {
             const file = fromDataUrl(source) ?? lateFile(source);
             if (file) {
                 const address = `#thalweg-upload-${pasted.size}`;
@@ -340,14 +372,24 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
 
     const clipboardSerializer = new DOMSerializer({}, {});
     clipboardSerializer.serializeFragment = (fragment, serializing, target) => {
-        const result = DOMSerializer.fromSchema(current!.view.state.schema).serializeFragment(fragment, serializing, target);
-        embedImages(result, container, (path) => current!.display.bytes(path)).forEach((path) => copied.set(path, container.clientId));
+        const result = DOMSerializer.fromSchema(current!.view.state.schema).serializeFragment(
+            fragment,
+            serializing,
+            target,
+        );
+        embedImages(result, container, (path) => current!.display.bytes(path)).forEach((path) =>
+            copied.set(path, container.clientId),
+        );
         return result;
     };
 
     /* The event reaches the root after the editor has written the clipboard. */
     function afterCopy({ root, dom }: EditorView, event: ClipboardEvent): void {
-        root.addEventListener(event.type, (same) => same === event && completeCopy(event, dom.ownerDocument, container), { once: true });
+        root.addEventListener(
+            event.type,
+            (same) => same === event && completeCopy(event, dom.ownerDocument, container),
+            { once: true },
+        );
     }
 
     return new Plugin<readonly Waiting[]>({
@@ -358,15 +400,24 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
             apply(tr, value) {
                 const { added = [], ended, behind } = (tr.getMeta(key) ?? {}) as Change;
                 const place = value.find((each) => each.upload === ended)?.position;
-                const before = tr.docChanged && !ended && !isRemote(tr) && !tr.getMeta("appendedTransaction") ? tr.before : undefined;
+                const before =
+                    tr.docChanged && !ended && !isRemote(tr) && !tr.getMeta("appendedTransaction")
+                        ? tr.before
+                        : undefined;
                 // What is typed at the place of an image follows it, and so does the next image.
                 return [
-                    ...value.filter((each) => each.upload !== ended).map((each) => ({
+                    ...value
+                        .filter((each) => each.upload !== ended)
+                        .map((each) => ({
+                            upload: each.upload,
+                            position:
+                                (each.position === place ? behind : undefined) ?? tr.mapping.map(each.position, -1),
+                            before: each.before ?? before,
+                        })),
+                    ...added.map((each) => ({
                         upload: each.upload,
-                        position: (each.position === place ? behind : undefined) ?? tr.mapping.map(each.position, -1),
-                        before: each.before ?? before,
+                        position: tr.mapping.slice(each.steps).map(each.position, -1),
                     })),
-                    ...added.map((each) => ({ upload: each.upload, position: tr.mapping.slice(each.steps).map(each.position, -1) })),
                 ];
             },
         },
@@ -389,8 +440,11 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
         props: {
             clipboardSerializer,
             handleDOMEvents: { copy: afterCopy, cut: afterCopy },
-            decorations: (state) => DecorationSet.create(state.doc,
-                key.getState(state)!.map(({ position }) => Decoration.widget(position, placeholder, { side: -1 }))),
+            decorations: (state) =>
+                DecorationSet.create(
+                    state.doc,
+                    key.getState(state)!.map(({ position }) => Decoration.widget(position, placeholder, { side: -1 })),
+                ),
             transformPastedHTML(html, view) {
                 if (!/<img/i.test(html)) {
                     return html;
@@ -405,11 +459,18 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
             },
             handlePaste: (view, { clipboardData }, slice) => insertFiles(view, imageFiles(clipboardData, slice)),
             handleDrop: (view, { dataTransfer, clientX, clientY }, slice) =>
-                insertFiles(view, imageFiles(dataTransfer, slice), view.posAtCoords({ left: clientX, top: clientY })?.pos),
+                insertFiles(
+                    view,
+                    imageFiles(dataTransfer, slice),
+                    view.posAtCoords({ left: clientX, top: clientY })?.pos,
+                ),
         },
         view(view) {
             imageNode(view.state.schema);
-            const own = current = current?.view === view ? { ...current } : { view, display: new Display(view.dom, container, (path) => known.add(path)) };
+            const own = (current =
+                current?.view === view
+                    ? { ...current }
+                    : { view, display: new Display(view.dom, container, (path) => known.add(path)) });
             const work = workOf(container);
             const hide = seen ? work.show() : undefined;
             let last = view.state;
@@ -432,17 +493,18 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
             return {
                 update,
                 // If only the list of plugins changes, a new plugin view takes over at once.
-                destroy: () => queueMicrotask(() => {
-                    hide?.();
-                    if (current === own) {
-                        current = undefined;
-                    }
-                    if (current?.display !== own.display) {
-                        work.set(own.display, undefined);
-                        own.display.destroy();
-                        continueWithout(last);
-                    }
-                }),
+                destroy: () =>
+                    queueMicrotask(() => {
+                        hide?.();
+                        if (current === own) {
+                            current = undefined;
+                        }
+                        if (current?.display !== own.display) {
+                            work.set(own.display, undefined);
+                            own.display.destroy();
+                            continueWithout(last);
+                        }
+                    }),
             };
         },
     });

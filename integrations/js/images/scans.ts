@@ -11,7 +11,10 @@ class Codes {
     #byte = 0;
     #left = 0;
 
-    constructor(private readonly file: Uint8Array, public at: number) {}
+    constructor(
+        private readonly file: Uint8Array,
+        public at: number,
+    ) {}
 
     #bit(): number {
         if (this.#left === 0) {
@@ -19,7 +22,7 @@ class Codes {
             this.failed ||= this.#byte === 0xff && this.file[this.at++] !== 0;
             this.#left = 8;
         }
-        return this.#byte >> --this.#left & 1;
+        return (this.#byte >> --this.#left) & 1;
     }
 
     /* Returns the symbol of the next code, and skips the number that follows it. A table has its counts by length, then its symbols. */
@@ -63,26 +66,41 @@ class Codes {
  * @param header the offsets of the segments up to that scan
  */
 export function endOfOnlyScan(file: Uint8Array, header: readonly number[]): number | undefined {
-    const word = (at: number) => file[at]! << 8 | file[at + 1]!;
+    const word = (at: number) => (file[at]! << 8) | file[at + 1]!;
     const endOf = (segment: number) => segment + 2 + word(segment + 2);
-    const [frame, scan, restart] = [[BASELINE, EXTENDED], [START_OF_SCAN], [RESTART_INTERVAL]].map((codes) => header.findLast((at) => codes.includes(file[at + 1]!)));
+    const [frame, scan, restart] = [[BASELINE, EXTENDED], [START_OF_SCAN], [RESTART_INTERVAL]].map((codes) =>
+        header.findLast((at) => codes.includes(file[at + 1]!)),
+    );
     if (!frame || !scan || file[frame + 9] !== file[scan + 4]) {
         return undefined;
     }
     const tables = new Map<number, number>();
     for (const segment of header.filter((at) => file[at + 1] === HUFFMAN_TABLES)) {
-        for (let at = segment + 5; at < endOf(segment); at += file.subarray(at, at + MAX_CODE_LENGTH).reduce((sum, count) => sum + count, MAX_CODE_LENGTH + 1)) {
+        for (
+            let at = segment + 5;
+            at < endOf(segment);
+            at += file.subarray(at, at + MAX_CODE_LENGTH).reduce((sum, count) => sum + count, MAX_CODE_LENGTH + 1)
+        ) {
             tables.set(file[at - 1]!, at);
         }
     }
     const components = Array.from({ length: file[scan + 4]! }, (_, i) => {
         // A single component has no units of several blocks.
         const [sampling, ids] = [file[scan + 4] === 1 ? 0x11 : file[frame + 11 + 3 * i]!, file[scan + 6 + 2 * i]!];
-        return { across: sampling >> 4, down: sampling & 15, firstTable: tables.get(ids >> 4), table: tables.get(16 + (ids & 15)) };
+        return {
+            across: sampling >> 4,
+            down: sampling & 15,
+            firstTable: tables.get(ids >> 4),
+            table: tables.get(16 + (ids & 15)),
+        };
     });
-    const count = (pixels: number, side: "across" | "down") => Math.ceil(pixels / 8 / Math.max(...components.map((each) => each[side])));
+    const count = (pixels: number, side: "across" | "down") =>
+        Math.ceil(pixels / 8 / Math.max(...components.map((each) => each[side])));
     const units = count(word(frame + 7), "across") * count(word(frame + 5), "down");
-    if (!(units > 0) || components.some(({ across, down, firstTable, table }) => !(across && down && firstTable && table))) {
+    if (
+        !(units > 0) ||
+        components.some(({ across, down, firstTable, table }) => !(across && down && firstTable && table))
+    ) {
         return undefined;
     }
     const [codes, interval] = [new Codes(file, endOf(scan)), restart ? word(restart + 4) : 0];

@@ -10,7 +10,8 @@ const EXIF = "Exif\0\0";
 /* A copy can exceed its file by a padding byte, a missing end, or the shortest valid EXIF. */
 const SPARE_BYTES = 32;
 
-const textAt = (bytes: Uint8Array, at: number, length: number) => String.fromCharCode(...bytes.subarray(at, at + length));
+const textAt = (bytes: Uint8Array, at: number, length: number) =>
+    String.fromCharCode(...bytes.subarray(at, at + length));
 const bytesOf = (text: string) => Array.from(text, (each) => each.charCodeAt(0));
 
 function numberAt(bytes: Uint8Array, at: number, length: number, littleEndian = false): number {
@@ -32,7 +33,10 @@ class Copy {
     hasPixels = false;
     #hasExif = false;
 
-    constructor(readonly file: Uint8Array, private readonly format: string) {
+    constructor(
+        readonly file: Uint8Array,
+        private readonly format: string,
+    ) {
         this.bytes = new Uint8Array(file.length + SPARE_BYTES);
     }
 
@@ -73,7 +77,8 @@ class Copy {
         this.#hasExif = true;
         for (let at = first; at + 12 <= end; at += 12) {
             // Browsers obey only a single short number.
-            const value = read(at, 2) === ORIENTATION_TAG && read(at + 2, 2) === 3 && read(at + 4, 4) === 1 ? read(at + 8, 2) : 0;
+            const value =
+                read(at, 2) === ORIENTATION_TAG && read(at + 2, 2) === 3 && read(at + 4, 4) === 1 ? read(at + 8, 2) : 0;
             if (value >= 2 && value <= 8) {
                 return [...ORIENTATION_START, value, 0, 0, 0, 0, 0, 0];
             }
@@ -82,7 +87,9 @@ class Copy {
     }
 }
 
-const [START_OF_IMAGE, END_OF_IMAGE, START_OF_SCAN, APP0, APP1, APP2, APP14] = [0xd8, 0xd9, 0xda, 0xe0, 0xe1, 0xe2, 0xee];
+const [START_OF_IMAGE, END_OF_IMAGE, START_OF_SCAN, APP0, APP1, APP2, APP14] = [
+    0xd8, 0xd9, 0xda, 0xe0, 0xe1, 0xe2, 0xee,
+];
 /* Of the segments that browsers need for colours, without thumbnails and whatever else follows. */
 const [JFIF_LENGTH, ADOBE_LENGTH] = [12, 12];
 
@@ -103,7 +110,8 @@ function nextMarker(file: Uint8Array, from: number): number {
 function copyJpegSegment(copy: Copy, at: number, end: number): void {
     const { file } = copy;
     const [marker, data] = [file[at + 1]!, at + 4];
-    const begins = (code: number, name: string, length = name.length) => marker === code && data + length <= end && textAt(file, data, name.length) === name;
+    const begins = (code: number, name: string, length = name.length) =>
+        marker === code && data + length <= end && textAt(file, data, name.length) === name;
     const write = (content: number[]) => copy.add([0xff, marker, 0, content.length + 2, ...content]);
     // The codes below APP0 are those of frames, tables and scans.
     if (marker < APP0 || begins(APP2, "ICC_PROFILE\0")) {
@@ -149,7 +157,10 @@ function copyJpeg(copy: Copy): void {
     }
     copy.require(!copy.hasPixels || header.some((each) => isFrame(file[each + 1]!)), header.at(-1)!);
     // Unless the end marker follows, the first scan may have run into appended data. That of Samsung can begin with anything.
-    const end = file[at + 1] !== END_OF_IMAGE || textAt(file, file.length - 4, 4) === "SEFT" ? endOfOnlyScan(file, header) : undefined;
+    const end =
+        file[at + 1] !== END_OF_IMAGE || textAt(file, file.length - 4, 4) === "SEFT"
+            ? endOfOnlyScan(file, header)
+            : undefined;
     if (end) {
         copy.length -= at - end;
     }
@@ -159,14 +170,16 @@ function copyJpeg(copy: Copy): void {
     copy.add([0xff, END_OF_IMAGE]);
 }
 
-const PNG_CHUNKS = new Set("IHDR PLTE IDAT IEND tRNS cHRM gAMA iCCP sBIT sRGB cICP mDCV cLLI acTL fcTL fdAT".split(" "));
+const PNG_CHUNKS = new Set(
+    "IHDR PLTE IDAT IEND tRNS cHRM gAMA iCCP sBIT sRGB cICP mDCV cLLI acTL fcTL fdAT".split(" "),
+);
 
 function crc32(bytes: readonly number[]): number {
     let crc = ~0;
     for (const byte of bytes) {
         crc ^= byte;
         for (let bit = 0; bit < 8; bit++) {
-            crc = crc >>> 1 ^ (crc & 1 ? 0xedb88320 : 0);
+            crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
         }
     }
     return ~crc >>> 0;
@@ -179,7 +192,12 @@ function copyPng(copy: Copy): void {
         const end = copy.reach(at + 12 + numberAt(file, at, 4));
         name = textAt(file, at + 4, 4);
         // A reader may skip only the chunks that begin with a small letter.
-        copy.require((at === 8) === (name === "IHDR") && (PNG_CHUNKS.has(name) || /^[a-z][a-zA-Z]{3}$/.test(name)) && (name !== "IEND" || end === at + 12), at);
+        copy.require(
+            (at === 8) === (name === "IHDR") &&
+                (PNG_CHUNKS.has(name) || /^[a-z][a-zA-Z]{3}$/.test(name)) &&
+                (name !== "IEND" || end === at + 12),
+            at,
+        );
         copy.hasPixels ||= name === "IDAT";
         const exif = name === "eXIf" && copy.orientationIn(at + 8, end - 4);
         if (exif) {
@@ -206,9 +224,14 @@ function copyWebpChunks(copy: Copy, from: number, to: number, kept: ReadonlySet<
     for (let at = from; at < to;) {
         const [name, size, start] = [textAt(file, at, 4), numberAt(file, at + 4, 4, true), copy.length];
         const [data, end] = [at + 8, at + 8 + size];
-        copy.require(end <= to && (name !== "ANMF" || size >= FRAME_HEADER_LENGTH) && (name !== "VP8X" || at === 12 && size === 10), at);
+        copy.require(
+            end <= to &&
+                (name !== "ANMF" || size >= FRAME_HEADER_LENGTH) &&
+                (name !== "VP8X" || (at === 12 && size === 10)),
+            at,
+        );
         const exif = kept.has(name) && name === "EXIF" && copy.orientationIn(data, end);
-        if (exif || kept.has(name) && name !== "EXIF") {
+        if (exif || (kept.has(name) && name !== "EXIF")) {
             copy.keep(at, exif ? data : name === "ANMF" ? data + FRAME_HEADER_LENGTH : end);
             if (exif) {
                 copy.add(exif);
@@ -220,7 +243,7 @@ function copyWebpChunks(copy: Copy, from: number, to: number, kept: ReadonlySet<
             copy.length += copy.length % 2;
             copy.hasPixels ||= name === "VP8 " || name === "VP8L";
         }
-        at = end + size % 2;
+        at = end + (size % 2);
     }
     return hasExif;
 }
@@ -230,7 +253,7 @@ function copyWebp(copy: Copy): void {
     const hasExif = copyWebpChunks(copy, 12, copy.reach(8 + numberAt(copy.file, 4, 4, true)), WEBP_CHUNKS);
     copy.setNumber(4, copy.length - 8, true);
     if (textAt(copy.bytes, 12, 4) === "VP8X") {
-        copy.bytes[FLAGS] = copy.bytes[FLAGS]! & ~(HAS_EXIF | HAS_XMP) | (hasExif ? HAS_EXIF : 0);
+        copy.bytes[FLAGS] = (copy.bytes[FLAGS]! & ~(HAS_EXIF | HAS_XMP)) | (hasExif ? HAS_EXIF : 0);
     }
 }
 
@@ -254,8 +277,14 @@ function copyGif(copy: Copy): void {
     while (at < file.length && file[at] !== GIF_END) {
         const [start, kind] = [at, file[at]];
         copy.require(kind === GIF_IMAGE || kind === GIF_EXTENSION || kind === 0, at);
-        at = kind === 0 ? at + 1 : afterBlocks(kind === GIF_IMAGE ? afterPalette(file[at + 9] ?? 0, at + 10) + 1 : at + 2);
-        if (kind === GIF_IMAGE || kind === GIF_EXTENSION && GIF_EXTENSIONS.some((name) => textAt(file, start + 1, name.length) === name)) {
+        at =
+            kind === 0
+                ? at + 1
+                : afterBlocks(kind === GIF_IMAGE ? afterPalette(file[at + 9] ?? 0, at + 10) + 1 : at + 2);
+        if (
+            kind === GIF_IMAGE ||
+            (kind === GIF_EXTENSION && GIF_EXTENSIONS.some((name) => textAt(file, start + 1, name.length) === name))
+        ) {
             copy.keep(start, at);
         }
         copy.hasPixels ||= kind === GIF_IMAGE;
@@ -263,8 +292,12 @@ function copyGif(copy: Copy): void {
     copy.add([GIF_END]);
 }
 
-const FORMATS: Record<string, readonly [string, (copy: Copy) => void]> =
-    { "image/jpeg": ["JPEG", copyJpeg], "image/png": ["PNG", copyPng], "image/webp": ["WebP", copyWebp], "image/gif": ["GIF", copyGif] };
+const FORMATS: Record<string, readonly [string, (copy: Copy) => void]> = {
+    "image/jpeg": ["JPEG", copyJpeg],
+    "image/png": ["PNG", copyPng],
+    "image/webp": ["WebP", copyWebp],
+    "image/gif": ["GIF", copyGif],
+};
 
 export const canStrip = (type: string | undefined): type is string => type !== undefined && type in FORMATS;
 
@@ -295,5 +328,7 @@ export function mayMove(file: Uint8Array, type: string): boolean {
             return true;
         }
     }
-    return type === "image/gif" || type === "image/webp" && textAt(file, 12, 4) === "VP8X" && (file[FLAGS]! & 2) !== 0;
+    return (
+        type === "image/gif" || (type === "image/webp" && textAt(file, 12, 4) === "VP8X" && (file[FLAGS]! & 2) !== 0)
+    );
 }

@@ -30,6 +30,9 @@ export const AttachedImages = Extension.create<ImageOptions>({
     },
 
     addCommands: () => ({
-        insertImages: (files, position) => ({ state, dispatch, view }) => insertImages(files, position)(state, dispatch, view),
+        insertImages:
+            (files, position) =>
+            ({ state, dispatch, view }) =>
+                insertImages(files, position)(state, dispatch, view),
     }),
 });

@@ -12,19 +12,34 @@ import { collaboration, type CollaborationOptions } from "../prosemirror/index.j
  * @param seed adds the images, whose positions are those of that state
  * @param isDone ends the editor
  */
-export function continueUnseen(last: EditorState, plugin: Plugin, seed: (tr: Transaction) => Transaction, isDone: (state: EditorState) => boolean): void {
+export function continueUnseen(
+    last: EditorState,
+    plugin: Plugin,
+    seed: (tr: Transaction) => Transaction,
+    isDone: (state: EditorState) => boolean,
+): void {
     const options = key.get(last)?.spec["thalwegOptions"] as CollaborationOptions | undefined;
     if (!options) {
         return;
     }
-    const state = EditorState.create({ doc: last.doc, plugins: [collaboration({ ...options, user: undefined }), plugin] });
+    const state = EditorState.create({
+        doc: last.doc,
+        plugins: [collaboration({ ...options, user: undefined }), plugin],
+    });
     // The application's nodes may need its editor, and would load their images.
-    const nodeViews = Object.fromEntries(Object.keys(last.schema.nodes).filter((name) => name !== "text")
-        .map((name) => [name, () => ({ dom: document.createElement("span") })]));
-    const view: EditorView = new EditorView(null, { state: state.apply(seed(state.tr)), nodeViews, dispatchTransaction(tr) {
-        view.updateState(view.state.apply(tr));
-        if (isDone(view.state)) {
-            queueMicrotask(() => view.destroy());
-        }
-    } });
+    const nodeViews = Object.fromEntries(
+        Object.keys(last.schema.nodes)
+            .filter((name) => name !== "text")
+            .map((name) => [name, () => ({ dom: document.createElement("span") })]),
+    );
+    const view: EditorView = new EditorView(null, {
+        state: state.apply(seed(state.tr)),
+        nodeViews,
+        dispatchTransaction(tr) {
+            view.updateState(view.state.apply(tr));
+            if (isDone(view.state)) {
+                queueMicrotask(() => view.destroy());
+            }
+        },
+    });
 }

@@ -25,7 +25,9 @@ export function watchActivity(returned: () => void): Unsubscribe {
             }
         }
     };
-    [...USES, "visibilitychange"].forEach((type) => document.addEventListener(type, use, { capture: true, passive: true, signal: end.signal }));
+    [...USES, "visibilitychange"].forEach((type) =>
+        document.addEventListener(type, use, { capture: true, passive: true, signal: end.signal }),
+    );
     // The use that ends a pause comes next.
     addEventListener(RESUME, () => (seen = 0), end);
     return () => end.abort();

@@ -37,10 +37,21 @@ export class InboxElement extends BaseElement implements InboxProperties {
     readonly #badge = h("span", "badge", { "aria-hidden": "true" });
     readonly #bell = h("button", "bell", { "type": "button", "aria-haspopup": "dialog" }, icon(BELL), this.#badge);
     readonly #title = h("span", "name");
-    readonly #markAll = button("", () => this.#state.unread > 0 && void this.#markRead(allOf(this.#state), true), "quiet");
+    readonly #markAll = button(
+        "",
+        () => this.#state.unread > 0 && void this.#markRead(allOf(this.#state), true),
+        "quiet",
+    );
     readonly #notice = h("div", "inbox-notice", { role: "status" });
     readonly #list = h("div", "entries");
-    readonly #panel = h("div", "inbox-panel", { popover: "auto", role: "dialog", tabindex: "-1" }, h("div", "inbox-bar", {}, this.#title, this.#markAll), this.#notice, this.#list);
+    readonly #panel = h(
+        "div",
+        "inbox-panel",
+        { popover: "auto", role: "dialog", tabindex: "-1" },
+        h("div", "inbox-bar", {}, this.#title, this.#markAll),
+        this.#notice,
+        this.#list,
+    );
     readonly #parts = new Parts();
     readonly #marks = new Marks({
         label: () => this.#texts.inboxUnread,
@@ -62,11 +73,16 @@ export class InboxElement extends BaseElement implements InboxProperties {
     constructor() {
         super();
         this.#bell.popoverTargetElement = this.#panel;
-        this.#panel.addEventListener("beforetoggle", (event) => this.#toggled((event as ToggleEvent).newState === "open"));
+        this.#panel.addEventListener("beforetoggle", (event) =>
+            this.#toggled((event as ToggleEvent).newState === "open"),
+        );
         this.#panel.addEventListener("toggle", () => this.#isOpen && this.#panel.focus({ preventScroll: true }));
         this.#panel.addEventListener("keydown", (event) => this.#pressed(event));
         // The list would cover the control that Tab has reached.
-        this.addEventListener("focusout", ({ relatedTarget }) => relatedTarget && !this.contains(relatedTarget as Node) && this.#close());
+        this.addEventListener(
+            "focusout",
+            ({ relatedTarget }) => relatedTarget && !this.contains(relatedTarget as Node) && this.#close(),
+        );
     }
 
     get #texts(): Texts {
@@ -78,17 +94,23 @@ export class InboxElement extends BaseElement implements InboxProperties {
         const tabs = new BroadcastChannel(CHANNEL);
         tabs.addEventListener("message", () => this.#poll());
         const end = new AbortController();
-        ["resize", "scroll"].forEach((type) => addEventListener(type, () => this.#isOpen && this.#place(), { signal: end.signal, passive: true }));
+        ["resize", "scroll"].forEach((type) =>
+            addEventListener(type, () => this.#isOpen && this.#place(), { signal: end.signal, passive: true }),
+        );
         this.#address = undefined;
-        return all(this.#marks.watch(), watchActivity(() => this.#poll()), () => {
-            clearInterval(timer);
-            clearTimeout(this.#retry);
-            tabs.close();
-            end.abort();
-            // Removing a popover closes it without an event.
-            this.#isOpen = false;
-            this.#requests++;
-        });
+        return all(
+            this.#marks.watch(),
+            watchActivity(() => this.#poll()),
+            () => {
+                clearInterval(timer);
+                clearTimeout(this.#retry);
+                tabs.close();
+                end.abort();
+                // Removing a popover closes it without an event.
+                this.#isOpen = false;
+                this.#requests++;
+            },
+        );
     }
 
     protected override prepare(): void {
@@ -107,17 +129,40 @@ export class InboxElement extends BaseElement implements InboxProperties {
         const count = unread === 0 ? "" : unread >= MAX_COUNT ? `${MAX_COUNT}+` : String(unread);
         const hadFocus = this.#list.contains(activeElement(this.ownerDocument) ?? null);
         setText(this.#badge, count);
-        setAttributes(this.#bell, { "aria-label": count ? texts.inboxBell(count) : texts.inbox, "title": texts.inbox, "aria-expanded": String(this.#isOpen) });
+        setAttributes(this.#bell, {
+            "aria-label": count ? texts.inboxBell(count) : texts.inbox,
+            "title": texts.inbox,
+            "aria-expanded": String(this.#isOpen),
+        });
         setAttributes(this.#panel, { "aria-label": texts.inbox, "aria-busy": !entries && !problem && "true" });
         setText(this.#title, texts.inbox);
         setText(this.#markAll, texts.inboxMarkAll);
         // A disabled button would lose the focus.
         setAttributes(this.#markAll, { "aria-disabled": unread === 0 && "true", "hidden": !entries?.length });
-        setText(this.#notice, problem ? { failed: texts.inboxFailed, signedOut: texts.inboxSignedOut, notMarked: texts.inboxNotMarked }[problem] : entries ? "" : texts.loading);
+        setText(
+            this.#notice,
+            problem
+                ? { failed: texts.inboxFailed, signedOut: texts.inboxSignedOut, notMarked: texts.inboxNotMarked }[
+                      problem
+                  ]
+                : entries
+                  ? ""
+                  : texts.loading,
+        );
         this.#parts.begin();
-        setChildren(this.#list, !entries ? [problem === "failed" && this.#parts.keep("retry", [texts.inboxRetry], () => button(texts.inboxRetry, () => void this.#refresh()))]
-            : entries.length > 0 ? entries.map((entry, index) => this.#link(entry, index))
-                : [h("div", "empty", {}, icon(BELL), h("div", "name", {}, texts.inboxEmpty), texts.inboxHint)]);
+        setChildren(
+            this.#list,
+            !entries
+                ? [
+                      problem === "failed" &&
+                          this.#parts.keep("retry", [texts.inboxRetry], () =>
+                              button(texts.inboxRetry, () => void this.#refresh()),
+                          ),
+                  ]
+                : entries.length > 0
+                  ? entries.map((entry, index) => this.#link(entry, index))
+                  : [h("div", "empty", {}, icon(BELL), h("div", "name", {}, texts.inboxEmpty), texts.inboxHint)],
+        );
         setChildren(this, [this.#bell, this.#panel]);
         if (hadFocus && this.#isOpen && !this.matches(":focus-within")) {
             this.#panel.focus({ preventScroll: true });
@@ -198,7 +243,10 @@ export class InboxElement extends BaseElement implements InboxProperties {
 
     async #refresh(): Promise<void> {
         const [request, withEntries] = [++this.#requests, this.#isOpen];
-        const [result, csrf] = await Promise.all([this.#routes.state(this.#marks.documents, withEntries), withEntries ? this.#routes.csrf() : {}]);
+        const [result, csrf] = await Promise.all([
+            this.#routes.state(this.#marks.documents, withEntries),
+            withEntries ? this.#routes.csrf() : {},
+        ]);
         if (request === this.#requests) {
             const state = result === "failed" ? this.#state : result === "signedOut" ? NOTHING : result;
             this.#csrf = csrf;
@@ -207,7 +255,10 @@ export class InboxElement extends BaseElement implements InboxProperties {
             if (result === "failed" && this.#problem !== "failed") {
                 this.#retry = setTimeout(() => this.#isOpen || this.#poll(), RETRY_MILLIS * (1 + 2 * Math.random()));
             }
-            this.#set({ ...state, entries: this.#isOpen && result !== "failed" ? state.entries : undefined }, typeof result === "string" ? result : undefined);
+            this.#set(
+                { ...state, entries: this.#isOpen && result !== "failed" ? state.entries : undefined },
+                typeof result === "string" ? result : undefined,
+            );
             if (result !== "failed") {
                 this.#marks.set(state.marks);
             }

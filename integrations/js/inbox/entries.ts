@@ -17,8 +17,12 @@ function headline({ reason, name, excerpt }: Entry, texts: Texts): string {
     // A name from right to left must not reorder the sentence.
     const isolated = name && `\u2068${name}\u2069`;
     const texted: Record<string, string> = {
-        mention: texts.inboxMention(isolated), reply: texts.inboxReply(isolated), resolved: texts.inboxResolved(isolated),
-        suggestion: texts.inboxSuggestion, decision: texts.inboxDecision, notice: `\u2068${excerpt}\u2069`,
+        mention: texts.inboxMention(isolated),
+        reply: texts.inboxReply(isolated),
+        resolved: texts.inboxResolved(isolated),
+        suggestion: texts.inboxSuggestion,
+        decision: texts.inboxDecision,
+        notice: `\u2068${excerpt}\u2069`,
     };
     return texted[reason] ?? texts.inboxComment(isolated);
 }
@@ -26,11 +30,26 @@ function headline({ reason, name, excerpt }: Entry, texts: Texts): string {
 export function entryLink(entry: Entry, texts: Texts, language: string): HTMLAnchorElement {
     const { ids, reason, internal, title, url, name, excerpt, time } = entry;
     const isUnread = ids.length > 0;
-    return h("a", "entry", { "href": url, "data-thalweg-unread": isUnread, "data-internal": internal },
+    return h(
+        "a",
+        "entry",
+        { "href": url, "data-thalweg-unread": isUnread, "data-internal": internal },
         name ? avatar({ id: "", name }) : h("span", "avatar symbol", {}, icon(SYMBOLS[reason] ?? BUBBLE)),
-        h("span", "entry-text", {},
+        h(
+            "span",
+            "entry-text",
+            {},
             isUnread && h("span", "visually-hidden", {}, `${texts.inboxUnread}: `),
             h("span", "headline", {}, headline(entry, texts)),
             excerpt !== "" && reason !== "notice" && h("span", "excerpt", {}, h("bdi", "", {}, excerpt)),
-            h("span", "entry-place", {}, internal && h("span", "tag", {}, texts.internalThread), h("bdi", "muted", {}, title), relativeTime(time, language))));
+            h(
+                "span",
+                "entry-place",
+                {},
+                internal && h("span", "tag", {}, texts.internalThread),
+                h("bdi", "muted", {}, title),
+                relativeTime(time, language),
+            ),
+        ),
+    );
 }

@@ -24,7 +24,9 @@ const allCards = () => [...shownCards.values()].flat();
 
 /** Returns what a card can have notifications about, in the form of `keyOf`. A reply that has yet to arrive stays unread. */
 const keysOf = ({ thread, suggestion }: Item): string[] => [
-    ...thread?.comments.map(({ id }) => `${thread.id}/${id}`) ?? [], ...thread?.resolved ? [`${thread.id}/`] : [], ...suggestion ? [`/${suggestion.id}`] : [],
+    ...(thread?.comments.map(({ id }) => `${thread.id}/${id}`) ?? []),
+    ...(thread?.resolved ? [`${thread.id}/`] : []),
+    ...(suggestion ? [`/${suggestion.id}`] : []),
 ];
 const keyOf = ({ thread, comment }: Mark) => `${thread}/${comment}`;
 
@@ -32,8 +34,11 @@ const keyOf = ({ thread, comment }: Mark) => `${thread}/${comment}`;
 function isEndVisible({ element }: Card): boolean {
     const last = [...element.children].findLast((child) => child.matches(".thalweg-message"));
     const { left, width, bottom, height } = last?.getBoundingClientRect() ?? new DOMRect();
-    return height > 0 && !element.matches(".thalweg-margin > .thalweg-folded")
-        && element.contains((element.getRootNode() as Document).elementFromPoint(left + width / 2, bottom - 2));
+    return (
+        height > 0 &&
+        !element.matches(".thalweg-margin > .thalweg-folded") &&
+        element.contains((element.getRootNode() as Document).elementFromPoint(left + width / 2, bottom - 2))
+    );
 }
 
 export class Marks {
@@ -72,7 +77,7 @@ export class Marks {
 
     set(marks: readonly Mark[]): void {
         this.#ids = new Map();
-        marks.forEach((mark) => this.#ids.set(keyOf(mark), [...this.#ids.get(keyOf(mark)) ?? [], mark.id]));
+        marks.forEach((mark) => this.#ids.set(keyOf(mark), [...(this.#ids.get(keyOf(mark)) ?? []), mark.id]));
         this.#show();
     }
 
@@ -91,8 +96,12 @@ export class Marks {
 
     #note(): void {
         const items = allCards().map(({ item }) => item);
-        const ids = [...new Set(items.map(({ comments }) => comments))].map((each) => each && (internalsOf.get(each)?.anchors.container as { id?: string } | undefined)?.id);
-        this.#documents = [...new Set(ids.flatMap((id) => (id?.startsWith(INTERNAL) ? id.slice(INTERNAL.length) : id ?? [])))];
+        const ids = [...new Set(items.map(({ comments }) => comments))].map(
+            (each) => each && (internalsOf.get(each)?.anchors.container as { id?: string } | undefined)?.id,
+        );
+        this.#documents = [
+            ...new Set(ids.flatMap((id) => (id?.startsWith(INTERNAL) ? id.slice(INTERNAL.length) : (id ?? [])))),
+        ];
         this.#known = new Set(items.flatMap(keysOf));
     }
 
@@ -114,13 +123,18 @@ export class Marks {
         }
         for (const card of new Set([...before.keys(), ...this.#unread.keys()])) {
             const isUnread = this.#unread.has(card);
-            setAttributes(card.element, { "data-thalweg-unread": isUnread, "aria-description": isUnread && this.#owner.label() });
+            setAttributes(card.element, {
+                "data-thalweg-unread": isUnread,
+                "aria-description": isUnread && this.#owner.label(),
+            });
         }
     }
 
     #look(): void {
         const now = Date.now();
-        const ids = isPresent() ? [...this.#unread].filter(([card]) => isEndVisible(card)).flatMap(([, each]) => each) : [];
+        const ids = isPresent()
+            ? [...this.#unread].filter(([card]) => isEndVisible(card)).flatMap(([, each]) => each)
+            : [];
         this.#inView = new Map(ids.map((id) => [id, this.#inView.get(id) ?? now]));
         const read = ids.filter((id) => now - this.#inView.get(id)! >= READ_MILLIS);
         if (read.length > 0) {

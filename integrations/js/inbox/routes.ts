@@ -51,12 +51,21 @@ export class Routes {
         const query = new URLSearchParams({ ...this.#tenant, ...(withEntries && { entries: "true" }) });
         documents.slice(0, MAX_DOCUMENTS).forEach((id) => query.append("document", id));
         try {
-            const response = await send(`${this.#path}/inbox?${query}`, { ...OPTIONS, signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+            const response = await send(`${this.#path}/inbox?${query}`, {
+                ...OPTIONS,
+                signal: AbortSignal.timeout(TIMEOUT_MILLIS),
+            });
             if (response.status === 404) {
-                console.warn(`thalweg-inbox: ${this.#path}/inbox does not exist. Declare an Inbox bean, or set the attribute path.`);
+                console.warn(
+                    `thalweg-inbox: ${this.#path}/inbox does not exist. Declare an Inbox bean, or set the attribute path.`,
+                );
             }
-            const state = response.ok ? await response.json() as State : undefined;
-            return Array.isArray(state?.marks) ? state : response.type === "opaqueredirect" || [401, 403].includes(response.status) ? "signedOut" : "failed";
+            const state = response.ok ? ((await response.json()) as State) : undefined;
+            return Array.isArray(state?.marks)
+                ? state
+                : response.type === "opaqueredirect" || [401, 403].includes(response.status)
+                  ? "signedOut"
+                  : "failed";
         } catch {
             return "failed";
         }
@@ -70,6 +79,9 @@ export class Routes {
     /** Returns whether that has succeeded. The request continues if the user leaves the page. */
     async markRead(read: Read, csrf: Record<string, string>): Promise<boolean> {
         const body = new URLSearchParams({ ...this.#tenant, ...read, ...csrf });
-        return send(`${this.#path}/inbox/read`, { ...OPTIONS, method: "POST", body, keepalive: true }).then(({ ok }) => ok, () => false);
+        return send(`${this.#path}/inbox/read`, { ...OPTIONS, method: "POST", body, keepalive: true }).then(
+            ({ ok }) => ok,
+            () => false,
+        );
     }
 }

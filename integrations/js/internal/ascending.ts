@@ -1,6 +1,9 @@
 /** Returns a longest subsequence of some items whose ranks ascend. */
 export function longestAscending<T>(items: readonly T[], rankOf: (item: T) => number): T[] {
-    interface Chain { readonly last: T; readonly before: Chain | undefined }
+    interface Chain {
+        readonly last: T;
+        readonly before: Chain | undefined;
+    }
     // For each length, the chain that ends earliest.
     const chains: Chain[] = [];
     for (const last of items) {

@@ -72,7 +72,9 @@ export interface BindingOptions extends ContentOptions {
      */
     readonly part?: string | undefined;
     /** What `container` is for a service document, for a local-first text. */
-    readonly session?: Pick<Session<unknown>, "state" | "setPresence" | "presence" | "on" | "onReadOnlyChanged"> | undefined;
+    readonly session?:
+        | Pick<Session<unknown>, "state" | "setPresence" | "presence" | "on" | "onReadOnlyChanged">
+        | undefined;
     /**
      * The name and colour of this user's cursor. Without it, others see none.
      *
@@ -116,11 +118,21 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
     const { container } = options;
     const objects = container?.initialObjects ?? {};
     if (options.part !== undefined && !Object.hasOwn(objects, options.part)) {
-        throw Object.assign(new TypeError(`part must be an initial object of the option container, was ${options.part}`), { code: "argument" });
+        throw Object.assign(
+            new TypeError(`part must be an initial object of the option container, was ${options.part}`),
+            { code: "argument" },
+        );
     }
     const part = options.part ?? Object.entries(objects).find(([, object]) => object === options.text)?.[0];
-    return () => options.readOnly === true || text.readOnly || removedTexts.has(options.text)
-        || (suggester ? !suggester.writable() : part === undefined ? !permits(container, options.text, false) : container?.canEdit?.(part) === false);
+    return () =>
+        options.readOnly === true ||
+        text.readOnly ||
+        removedTexts.has(options.text) ||
+        (suggester
+            ? !suggester.writable()
+            : part === undefined
+              ? !permits(container, options.text, false)
+              : container?.canEdit?.(part) === false);
 }
 
 /** Connects an editor to a text. Beyond a {@link TextBinding}, it has cursors, suggestions and the user's rights. */
@@ -143,7 +155,11 @@ export class Binding extends TextBinding<EditorSteps> {
     /* Whether the user has been in a thread or in another text since the editor had the focus. */
     #withdrawn = false;
 
-    constructor(options: BindingOptions, editor: BoundEditor, private readonly suggester?: Suggester) {
+    constructor(
+        options: BindingOptions,
+        editor: BoundEditor,
+        private readonly suggester?: Suggester,
+    ) {
         const { container, session, user } = options;
         // It checks the options, so it comes before all listeners.
         const isReadOnly = readOnlyCheck(options, suggester);
@@ -153,16 +169,34 @@ export class Binding extends TextBinding<EditorSteps> {
         // A session has one text.
         const key = (options.text as { handle?: { url: string } }).handle?.url ?? "";
         const channel = container ? presenceChannel(container) : session && sessionChannel(session);
-        this.#cursors = channel && new Cursors(channel, this.text, key, user, () => this.selection(), () => editor.cursorsChanged());
-        this.#caret = container && new Caret(this.text, () => this.selection(), (position) => {
-            if (!this.composing && !this.delaying) {
-                editor.select(position);
-            }
-        });
+        this.#cursors =
+            channel &&
+            new Cursors(
+                channel,
+                this.text,
+                key,
+                user,
+                () => this.selection(),
+                () => editor.cursorsChanged(),
+            );
+        this.#caret =
+            container &&
+            new Caret(
+                this.text,
+                () => this.selection(),
+                (position) => {
+                    if (!this.composing && !this.delaying) {
+                        editor.select(position);
+                    }
+                },
+            );
         if (suggester) {
             const record = (step?: Adopted) => this.steps.adopt(step, (again) => this.revert(again));
             suggester.editors.add(record);
-            this.ends.push(() => suggester.editors.delete(record), () => (suggester.revertLatest = undefined));
+            this.ends.push(
+                () => suggester.editors.delete(record),
+                () => (suggester.revertLatest = undefined),
+            );
         }
         if (editor.focus) {
             this.listen("pointerdown", () => (this.#interrupted = false), (editor.dom as Element).ownerDocument);
@@ -183,13 +217,17 @@ export class Binding extends TextBinding<EditorSteps> {
                 // The document is in the middle of a message, and the page may close the editor before its end.
                 queueMicrotask(() => this.ends.length > 0 && this.#followRights());
             });
-            this.ends.push(() => unwatch?.(), () => removedTexts.delete(options.text));
+            this.ends.push(
+                () => unwatch?.(),
+                () => removedTexts.delete(options.text),
+            );
             this.ends.push(container.on("connectionStateChanged", () => (this.arrived = 0)));
         }
         this.listen("focusout", () => this.#caret?.forget());
         this.listen("pointerdown", () => this.#caret?.confirmed());
         this.listen("keydown", (event) => NAVIGATION.test((event as KeyboardEvent).key) && this.#caret?.confirmed());
-        const hide = (shown: readonly unknown[]) => (shown.includes(container) || shown.includes(options.text)) && this.withdraw();
+        const hide = (shown: readonly unknown[]) =>
+            (shown.includes(container) || shown.includes(options.text)) && this.withdraw();
         selectionHiders.add(hide);
         this.ends.push(() => selectionHiders.delete(hide));
         this.listen("focusin", () => {
@@ -298,7 +336,7 @@ export class Binding extends TextBinding<EditorSteps> {
     #followRights(): void {
         this.showBatch();
         const { editor, readOnly } = this;
-        const element = editor.focus && editor.dom as HTMLElement;
+        const element = editor.focus && (editor.dom as HTMLElement);
         const resumes = this.#interrupted && !readOnly;
         this.#interrupted = readOnly && (this.#interrupted || isActive(element));
         editor.readOnlyChanged();
@@ -321,7 +359,9 @@ export class Binding extends TextBinding<EditorSteps> {
             this.striking = true;
         }
         const origin = undoable ? this : this.#unrecorded;
-        this.steps.record(undoable ? stored : [], () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
+        this.steps.record(undoable ? stored : [], () =>
+            this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin }),
+        );
         if (correction.length > 0 && !this.composition.hasDraft && !this.#hiding) {
             this.showDelayed();
         }
@@ -404,18 +444,30 @@ export function initializeText(text: { collaborative(): CollaborativeText }, con
         return false;
     }
     // Earlier releases store no nulls, and their first contents must be the same events. So the nulls are an edit of their own.
-    const only = (nulls: boolean, edit: Edit) => Object.fromEntries(Object.entries("insert" in edit ? edit.attributes ?? {} : {})
-        .filter(([name]) => name.startsWith(NULL_PREFIX) === nulls));
+    const only = (nulls: boolean, edit: Edit) =>
+        Object.fromEntries(
+            Object.entries("insert" in edit ? (edit.attributes ?? {}) : {}).filter(
+                ([name]) => name.startsWith(NULL_PREFIX) === nulls,
+            ),
+        );
     const hasNulls = (edit: Edit) => Object.keys(only(true, edit)).length > 0;
     const write = (agent: string): TextDocument => {
         const replica = new Replica(agent);
-        replica.collaborative().apply(contents.map((edit) => (hasNulls(edit) ? { ...edit, attributes: only(false, edit) } : edit)));
+        replica
+            .collaborative()
+            .apply(contents.map((edit) => (hasNulls(edit) ? { ...edit, attributes: only(false, edit) } : edit)));
         return replica;
     };
     // Replicas would diverge if different events had the same agent.
     document.merge(write(`initial-${hash(JSON.stringify(write("initial").runsSince({})))}`).encode());
     if (contents.some(hasNulls)) {
-        target.apply(contents.map((edit) => ({ retain: growthOf([edit]), ...(hasNulls(edit) && { attributes: only(true, edit) }) })), { origin: {} });
+        target.apply(
+            contents.map((edit) => ({
+                retain: growthOf([edit]),
+                ...(hasNulls(edit) && { attributes: only(true, edit) }),
+            })),
+            { origin: {} },
+        );
     }
     return true;
 }

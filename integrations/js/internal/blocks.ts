@@ -56,17 +56,27 @@ export function attrsOf(marker: Attributes): Attributes {
     const entries = Object.entries(marker);
     // A value counts before a null, because writers that do not know the prefix leave its key in place.
     return Object.fromEntries([
-        ...entries.filter(([name, value]) => name.startsWith(NULL_PREFIX) && value === true).map(([name]) => [name.slice(NULL_PREFIX.length), null]),
+        ...entries
+            .filter(([name, value]) => name.startsWith(NULL_PREFIX) && value === true)
+            .map(([name]) => [name.slice(NULL_PREFIX.length), null]),
         ...entries.filter(([name]) => name.startsWith("$.")).map(([name, value]) => [name.slice(2), value]),
     ]) as Attributes;
 }
 
 function prefixed(attrs: Attributes): Record<string, JsonValue> {
-    return Object.fromEntries(Object.entries(attrs).map(([name, value]) => (value === null ? [NULL_PREFIX + name, true] : [`$.${name}`, value])));
+    return Object.fromEntries(
+        Object.entries(attrs).map(([name, value]) =>
+            value === null ? [NULL_PREFIX + name, true] : [`$.${name}`, value],
+        ),
+    );
 }
 
 /** Returns the attributes of the start marker of a block. */
-export function blockMarker(type: string, attrs: Attributes = NO_ATTRIBUTES, containers: readonly Enclosure[] = []): Attributes {
+export function blockMarker(
+    type: string,
+    attrs: Attributes = NO_ATTRIBUTES,
+    containers: readonly Enclosure[] = [],
+): Attributes {
     return { $block: type, ...prefixed(attrs), ...(containers.length > 0 && { $in: containers }) };
 }
 
@@ -93,12 +103,18 @@ export function containersOf(marker: Attributes): Enclosure[] {
 
 /** Returns the containers of a block that follows another one inside all of its containers. */
 export function continued(containers: readonly Enclosure[]): Enclosure[] {
-    return containers.map(({ type, id, attrs }) => ({ type, ...(id !== undefined && { id }), ...(attrs && { attrs }) }));
+    return containers.map(({ type, id, attrs }) => ({
+        type,
+        ...(id !== undefined && { id }),
+        ...(attrs && { attrs }),
+    }));
 }
 
 /** Returns how many of its outermost containers a block shares with the previous one. */
 export function sharedDepth(previous: readonly Enclosure[], containers: readonly Enclosure[]): number {
-    const depth = containers.findIndex((entry, i) => entry.first || entry.type !== previous[i]?.type || entry.id !== previous[i].id);
+    const depth = containers.findIndex(
+        (entry, i) => entry.first || entry.type !== previous[i]?.type || entry.id !== previous[i].id,
+    );
     return depth < 0 ? containers.length : depth;
 }
 
@@ -147,9 +163,16 @@ export function readBlocks(contents: readonly Edit[], previous: readonly Enclosu
 /** Divides a block as if some of its embeds were start markers, and the content after each were outside of any block. */
 export function dividedAt(block: Block, chosen: (embed: Span) => boolean): Block[] {
     const containers = continued(block.containers);
-    const start = (type: string, marker?: Attributes): Open =>
-        ({ type, attrs: marker ? attrsOf(marker) : NO_ATTRIBUTES, containers, marker, content: [], closed: false, length: marker ? 1 : 0,
-            placedBy: block.placedBy });
+    const start = (type: string, marker?: Attributes): Open => ({
+        type,
+        attrs: marker ? attrsOf(marker) : NO_ATTRIBUTES,
+        containers,
+        marker,
+        content: [],
+        closed: false,
+        length: marker ? 1 : 0,
+        placedBy: block.placedBy,
+    });
     const parts: Open[] = [{ ...block, content: [], closed: false, length: block.marker ? 1 : 0 }];
     for (const span of block.content) {
         if (chosen(span)) {
@@ -165,7 +188,8 @@ export function dividedAt(block: Block, chosen: (embed: Span) => boolean): Block
 }
 
 /** Returns whether a block is an embed at which {@link dividedAt} has divided another. */
-export const isEmbed = (block: Block | undefined): boolean => block?.marker !== undefined && typeof block.marker.$block !== "string";
+export const isEmbed = (block: Block | undefined): boolean =>
+    block?.marker !== undefined && typeof block.marker.$block !== "string";
 
 /** Returns typed or pasted text without U+FFFC, and with U+FFFD for unpaired surrogates, which a text rejects. */
 export function cleanText(text: string): string {

@@ -10,8 +10,14 @@ type Path = readonly Enclosure[];
 const CELL_KEY = /^[^ ]+ [^ ]+(?: [^ ]+ [^ ]+){0,15}$/;
 
 /** Returns the indexes of the entries that are cells. */
-const cellDepths = (path: Path): number[] => path.flatMap(({ type }, i) =>
-    ((type === "tableCell" || type === "tableHeader") && path[i - 1]?.type === "tableRow" && path[i - 2]?.type === "table" ? [i] : []));
+const cellDepths = (path: Path): number[] =>
+    path.flatMap(({ type }, i) =>
+        (type === "tableCell" || type === "tableHeader") &&
+        path[i - 1]?.type === "tableRow" &&
+        path[i - 2]?.type === "table"
+            ? [i]
+            : [],
+    );
 
 function keyOf(path: Path): string | undefined {
     const ids = cellDepths(path).flatMap((depth) => [path[depth - 1]!.id, path[depth]!.id]);
@@ -32,8 +38,11 @@ export function withCellKey(attributes: Attributes, path: Path): Attributes {
 
 /** Returns whether a block lacks a delimiter in or after a table, so that it must be read together with its neighbours. */
 export function dependsOnNeighbours(block: Block | undefined): boolean {
-    return block !== undefined && !(block.closed && typeof block.marker?.$block === "string")
-        && (block.placedBy !== undefined || cellDepths(block.containers).length > 0 || block.content.some(storedKey));
+    return (
+        block !== undefined &&
+        !(block.closed && typeof block.marker?.$block === "string") &&
+        (block.placedBy !== undefined || cellDepths(block.containers).length > 0 || block.content.some(storedKey))
+    );
 }
 
 /* Returns the containers for a key. Those that the neighbours have are taken from there, with their attributes. */
@@ -57,7 +66,11 @@ function pathFor(key: string, previous: Path, next: Path): Path {
             const isHeader = inRow.every((each) => toCell(each).at(-1)!.type === "tableHeader");
             path = [...toCell(inRow[0]).slice(0, -1), { type: isHeader ? "tableHeader" : "tableCell", id: column }];
         } else {
-            path = [...inTable[0]?.slice(0, -2) ?? [...path, { type: "table" }], { type: "tableRow", id: row }, { type: "tableCell", id: column }];
+            path = [
+                ...(inTable[0]?.slice(0, -2) ?? [...path, { type: "table" }]),
+                { type: "tableRow", id: row },
+                { type: "tableCell", id: column },
+            ];
         }
     }
     return path;
@@ -76,16 +89,32 @@ function divided(block: Block, previous: Path, next: Path, following: Block | un
     // A split in a deleted block leaves a line without a marker, and then a marker without a line feed.
     const isSplit = following?.marker !== undefined && !following.closed;
     const lastIndexes = new Map(content.map((span, i) => [storedKey(span), i]));
-    const start = (path: Path) =>
-        ({ type: "paragraph", attrs: NO_ATTRIBUTES, containers: continued(path), marker: undefined, content: [] as Span[], closed: false, length: 0, placedBy });
+    const start = (path: Path) => ({
+        type: "paragraph",
+        attrs: NO_ATTRIBUTES,
+        containers: continued(path),
+        marker: undefined,
+        content: [] as Span[],
+        closed: false,
+        length: 0,
+        placedBy,
+    });
     const parts = [marker ? { ...block, content: [] as Span[], length: 1, placedBy } : start(previous)];
     for (const [i, span] of content.entries()) {
         const part = parts.at(-1)!;
         const [key, present] = [storedKey(span), keyOf(part.containers)];
         // Writers leave out the marker before an inline image that is shown as a block.
-        const isInside = part.marker !== undefined || closed && (i > 0 || !isSplit) || span.insert === MARKER
-            || present === undefined || (lastIndexes.get(present) ?? -1) > i;
-        const path = key ? pathFor(key, part.containers, next) : isInside ? part.containers : afterTables(part.containers, next);
+        const isInside =
+            part.marker !== undefined ||
+            (closed && (i > 0 || !isSplit)) ||
+            span.insert === MARKER ||
+            present === undefined ||
+            (lastIndexes.get(present) ?? -1) > i;
+        const path = key
+            ? pathFor(key, part.containers, next)
+            : isInside
+              ? part.containers
+              : afterTables(part.containers, next);
         if (keyOf(path) !== present) {
             parts.push(start(path));
         }
@@ -102,11 +131,13 @@ export function inOwnCells(blocks: readonly Block[]): Block[] {
     let [next, isMerged] = [0, false];
     for (const [i, block] of blocks.entries()) {
         isMerged = block.marker ? block.marker.$merged !== undefined : isMerged;
-        if (!isMerged && (dependsOnNeighbours(block) || !block.marker && result.at(-1)?.placedBy)) {
-            while (next <= i || blocks[next] && !blocks[next]!.marker) {
+        if (!isMerged && (dependsOnNeighbours(block) || (!block.marker && result.at(-1)?.placedBy))) {
+            while (next <= i || (blocks[next] && !blocks[next]!.marker)) {
                 next++;
             }
-            divided(block, (result.at(-1) ?? block).containers, blocks[next]?.containers ?? [], blocks[i + 1]).forEach((part) => result.push(part));
+            divided(block, (result.at(-1) ?? block).containers, blocks[next]?.containers ?? [], blocks[i + 1]).forEach(
+                (part) => result.push(part),
+            );
         } else {
             result.push(isMerged && !block.marker ? { ...block, placedBy: "$merged" } : block);
         }
@@ -132,14 +163,19 @@ function joined(runs: readonly Block[][], depth: number): Block[][] {
     const columnsOf = (index: number) => [...new Set(runs[index]!.map(({ containers }) => containers[depth + 1]?.id))];
     const latest = new Map<string, number[]>();
     const groups: number[][] = [];
-    const isAt = (index: number, cellDepth: number) => runs[index]!.every(({ containers }) => cellDepths(containers).includes(cellDepth));
+    const isAt = (index: number, cellDepth: number) =>
+        runs[index]!.every(({ containers }) => cellDepths(containers).includes(cellDepth));
     runs.forEach(([block], index) => {
         const { type, id, first } = block!.containers[depth] ?? {};
         const name = `${type} ${id}`;
         const group = !id || first ? undefined : latest.get(name);
-        const columns = group ? [...columnsOf(group.at(-1)!), ...columnsOf(index)].filter((each, i, all) => i === 0 || each !== all[i - 1]) : [];
+        const columns = group
+            ? [...columnsOf(group.at(-1)!), ...columnsOf(index)].filter(
+                  (each, i, all) => i === 0 || each !== all[i - 1],
+              )
+            : [];
         // Rows that repeat each other's columns are copies.
-        if (group && (isAt(index, depth) || isAt(index, depth + 1) && new Set(columns).size === columns.length)) {
+        if (group && (isAt(index, depth) || (isAt(index, depth + 1) && new Set(columns).size === columns.length))) {
             group.push(index);
         } else {
             groups.push([index]);
@@ -156,7 +192,9 @@ function joined(runs: readonly Block[][], depth: number): Block[][] {
         const weight = (index: number) => columnsOf(index).filter((id) => known.has(id)).length;
         return group.reduce((best, index) => (weight(index) > weight(best) ? index : best));
     };
-    return groups.map((group) => ({ group, place: placeOf(group) })).sort((one, other) => one.place - other.place)
+    return groups
+        .map((group) => ({ group, place: placeOf(group) }))
+        .sort((one, other) => one.place - other.place)
         .map(({ group }) => group.flatMap((index) => runs[index]!));
 }
 

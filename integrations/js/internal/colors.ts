@@ -31,16 +31,21 @@ export const onColorsChanged = (listener: () => void): Unsubscribe => addListene
 /** Sets the connected users of one of the page's documents, in the order in which they have connected. */
 export function setUsers(document: object, users: readonly UserNames[] | undefined): void {
     if (users) {
-        documents.set(document, users.map((names) => names.map(shortened)));
+        documents.set(
+            document,
+            users.map((names) => names.map(shortened)),
+        );
     } else {
         documents.delete(document);
     }
     const all = [...documents.values()].flat();
     const indexes = distinctIndexes([...new Set(all.map(([name]) => name!))].slice(0, COLORS.length));
-    const next = new Map(all.flatMap((names) => {
-        const index = indexes.get(names[0]!) ?? ownIndex(names[0]!);
-        return names.filter((name) => ownIndex(name) !== index).map((name) => [name, COLORS[index]!] as const);
-    }));
+    const next = new Map(
+        all.flatMap((names) => {
+            const index = indexes.get(names[0]!) ?? ownIndex(names[0]!);
+            return names.filter((name) => ownIndex(name) !== index).map((name) => [name, COLORS[index]!] as const);
+        }),
+    );
     if (next.size !== assigned.size || [...next].some(([name, color]) => assigned.get(name) !== color)) {
         assigned = next;
         listeners.forEach((listener) => listener());

@@ -19,8 +19,11 @@ export class Composition {
      * @param listen adds a listener to the editor
      * @param showDelayed shows the changes that the editor has delayed for a draft
      */
-    constructor(private readonly text: CollaborativeText, listen: (event: string, listener: () => void) => void,
-        private readonly showDelayed: () => void) {
+    constructor(
+        private readonly text: CollaborativeText,
+        listen: (event: string, listener: () => void) => void,
+        private readonly showDelayed: () => void,
+    ) {
         listen("compositionstart", () => {
             this.#edited = false;
             this.#setActive(true);

@@ -19,7 +19,8 @@ const REQUEST_DELAY_MILLIS = 250;
 const ID_LENGTH = 8;
 /* So many ids fit into a value of presence. */
 const MAX_REQUESTS = 1000;
-const NOT_PRINTED = "@media print { .thalweg-caret { display: none !important } .thalweg-selection { background: none !important } }";
+const NOT_PRINTED =
+    "@media print { .thalweg-caret { display: none !important } .thalweg-selection { background: none !important } }";
 
 /** How other users see this one. */
 export interface User {
@@ -78,7 +79,10 @@ function presenceRenewal(container: EditedContainer): Renewal {
         isRequested: (id) => others().some(({ value }) => Array.isArray(value) && value.includes(id)),
         subscribe(listener) {
             const ends = [
-                presence.on("valueChanged", ({ workspace, name }) => workspace === NAMESPACE && name === REQUESTS && listener()),
+                presence.on(
+                    "valueChanged",
+                    ({ workspace, name }) => workspace === NAMESPACE && name === REQUESTS && listener(),
+                ),
                 presence.on("attendeeConnected", listener),
             ];
             return () => ends.forEach((end) => end());
@@ -114,7 +118,10 @@ export function presenceChannel(container: EditedContainer): Channel {
             others: () => (container.disposed ? [] : latest.others().map(({ id, value }) => [id, value])),
             subscribe(listener) {
                 const ends = [
-                    presence.on("valueChanged", ({ workspace, name }) => workspace === NAMESPACE && name === SELECTION && listener()),
+                    presence.on(
+                        "valueChanged",
+                        ({ workspace, name }) => workspace === NAMESPACE && name === SELECTION && listener(),
+                    ),
                     presence.on("attendeeConnected", listener),
                     presence.on("attendeeDisconnected", listener),
                     container.on("closed", listener),
@@ -132,8 +139,13 @@ export function sessionChannel(session: Pick<Session<unknown>, "state" | "setPre
     return remember(session, () => {
         const myself = randomId();
         // A session knows users only by their cursors.
-        const readUsers = () => setUsers(session, Object.values(session.presence(space))
-            .flatMap((value) => (isObject(value) && typeof value.name === "string" ? [[value.name]] : [])));
+        const readUsers = () =>
+            setUsers(
+                session,
+                Object.values(session.presence(space)).flatMap((value) =>
+                    isObject(value) && typeof value.name === "string" ? [[value.name]] : [],
+                ),
+            );
         return {
             send(value) {
                 if (session.state !== "closed") {
@@ -171,7 +183,10 @@ interface Sent {
 function follow({ anchor, head }: TextSelection, edits: readonly Edit[]): TextSelection | undefined {
     const end = (position: number, other: number) => {
         const character = position > other ? position - 1 : position;
-        const [before, after] = [transformPosition(character, edits, true), transformPosition(character + 1, edits, false)];
+        const [before, after] = [
+            transformPosition(character, edits, true),
+            transformPosition(character + 1, edits, false),
+        ];
         return after <= before ? undefined : position > other ? after : before;
     };
     const [newAnchor, newHead] = [end(anchor, head), end(head, anchor)];
@@ -242,10 +257,13 @@ export class Cursors {
     /* Starts a timer, unless one with this name is running. */
     #after(name: string, millis: number, task: () => void): void {
         if (!this.#timers.has(name)) {
-            this.#timers.set(name, setTimeout(() => {
-                this.#timers.delete(name);
-                task();
-            }, millis));
+            this.#timers.set(
+                name,
+                setTimeout(() => {
+                    this.#timers.delete(name);
+                    task();
+                }, millis),
+            );
         }
     }
 
@@ -291,13 +309,16 @@ export class Cursors {
             return;
         }
         // A caret is attached to the next character, so it stays behind what its user types.
-        const cursor = (position: number, other: number) => cursorAt(this.text, position, position > other ? "before" : "after");
+        const cursor = (position: number, other: number) =>
+            cursorAt(this.text, position, position > other ? "before" : "after");
         const { name, color } = this.user;
         this.#sent = { id: randomId().slice(-ID_LENGTH), selection: { anchor, head } };
         this.channel.sender = this;
         this.channel.send({
             text: this.key,
-            name: String(name).slice(0, MAX_NAME_LENGTH).replace(/\p{Surrogate}/gu, ""),
+            name: String(name)
+                .slice(0, MAX_NAME_LENGTH)
+                .replace(/\p{Surrogate}/gu, ""),
             ...(safeColor(color) && { color }),
             ...(this.channel.renewal && { id: this.#sent.id }),
             head: cursor(head, anchor),
@@ -319,7 +340,12 @@ export class Cursors {
                     break;
                 }
             }
-            if (resolved.get(id) !== latest && isObject(latest) && typeof latest.id === "string" && latest.id.length <= ID_LENGTH) {
+            if (
+                resolved.get(id) !== latest &&
+                isObject(latest) &&
+                typeof latest.id === "string" &&
+                latest.id.length <= ID_LENGTH
+            ) {
                 this.#unresolved.push(latest.id);
             }
         }
@@ -397,9 +423,10 @@ export function caretElement(editor: Editor, { name, color }: Pick<RemoteCursor,
     caret.style.borderColor = color;
     const label = document.createElement("span");
     label.className = "thalweg-caret-name";
-    label.style.cssText = "position:absolute;left:-2px;bottom:100%;max-width:12em;overflow:hidden;text-overflow:ellipsis;"
-        + "white-space:nowrap;padding:0 3px;border-radius:3px 3px 3px 0;font:600 11px/14px system-ui,sans-serif;color:#fff;"
-        + "user-select:none;-webkit-user-select:none";
+    label.style.cssText =
+        "position:absolute;left:-2px;bottom:100%;max-width:12em;overflow:hidden;text-overflow:ellipsis;" +
+        "white-space:nowrap;padding:0 3px;border-radius:3px 3px 3px 0;font:600 11px/14px system-ui,sans-serif;color:#fff;" +
+        "user-select:none;-webkit-user-select:none";
     label.style.backgroundColor = color;
     label.textContent = name;
     // Word joiners give the caret the height of the line, and keep it from breaking a word.

@@ -23,7 +23,11 @@ const endsWord = (key: string, next: string) => !LETTER.test(key) || !LETTER.tes
 const endsUnit = () => true;
 
 /** Divides the units of some adjacent tokens anew. */
-function divide(keys: readonly string[], range: readonly Omit<Token, "key">[], ends: (key: string, next: string) => boolean): Token[] {
+function divide(
+    keys: readonly string[],
+    range: readonly Omit<Token, "key">[],
+    ends: (key: string, next: string) => boolean,
+): Token[] {
     const tokens: Token[] = [];
     const end = range.at(-1)?.to ?? 0;
     for (let from = range[0]?.from ?? 0, to = from + 1; to <= end; to++) {
@@ -44,7 +48,10 @@ function anchors(before: readonly Token[], after: readonly Token[]): (readonly [
         return indexes;
     });
     const pairs = Array.from(old!, ([key, i]) => [i, next!.get(key) ?? -1] as const);
-    return longestAscending(pairs.filter(([i, j]) => i >= 0 && j >= 0), ([, j]) => j);
+    return longestAscending(
+        pairs.filter(([i, j]) => i >= 0 && j >= 0),
+        ([, j]) => j,
+    );
 }
 
 /**
@@ -52,10 +59,15 @@ function anchors(before: readonly Token[], after: readonly Token[]): (readonly [
  *
  * A unit is a character, or any other key for something that is not text. A key that ends with a line feed ends a line.
  */
-export const commonUnits = (before: readonly string[], after: readonly string[]): Int32Array => commonWords(before, after, endsWord);
+export const commonUnits = (before: readonly string[], after: readonly string[]): Int32Array =>
+    commonWords(before, after, endsWord);
 
 /** Like {@link commonUnits}. Each unit is a word, unless a function tells where words end. */
-export function commonWords(before: readonly string[], after: readonly string[], isWordEnd: typeof endsWord = endsUnit): Int32Array {
+export function commonWords(
+    before: readonly string[],
+    after: readonly string[],
+    isWordEnd: typeof endsWord = endsUnit,
+): Int32Array {
     const origins = new Int32Array(after.length).fill(-1);
     const keep = (old: Token, { from, to }: Token) => {
         for (let j = from; j < to; j++) {
@@ -76,24 +88,36 @@ export function commonWords(before: readonly string[], after: readonly string[],
         }
     };
     /* Patience diff: tokens that occur once divide the problem. */
-    const align = (rest: Visit, level = 0): Visit => (allOld, allNext) => trim(allOld, allNext, (old, next) => {
-        const pairs = level < MAX_LEVELS ? anchors(old, next) : [];
-        let [i, j] = [0, 0];
-        for (const [iEnd, jEnd] of pairs) {
-            align(rest, level + 1)(old.slice(i, iEnd), next.slice(j, jEnd));
-            keep(old[iEnd]!, next[jEnd]!);
-            [i, j] = [iEnd + 1, jEnd + 1];
-        }
-        (pairs.length > 0 ? align(rest, level + 1) : rest)(old.slice(i), next.slice(j));
-    });
-    const by = (ends: typeof endsWord, visit: Visit): Visit => (old, next) => visit(divide(before, old, ends), divide(after, next, ends));
-    const oneByOne = (visit: Visit): Visit => (old, next) => old.slice(0, next.length).forEach((line, i) => visit([line], [next[i]!]));
+    const align =
+        (rest: Visit, level = 0): Visit =>
+        (allOld, allNext) =>
+            trim(allOld, allNext, (old, next) => {
+                const pairs = level < MAX_LEVELS ? anchors(old, next) : [];
+                let [i, j] = [0, 0];
+                for (const [iEnd, jEnd] of pairs) {
+                    align(rest, level + 1)(old.slice(i, iEnd), next.slice(j, jEnd));
+                    keep(old[iEnd]!, next[jEnd]!);
+                    [i, j] = [iEnd + 1, jEnd + 1];
+                }
+                (pairs.length > 0 ? align(rest, level + 1) : rest)(old.slice(i), next.slice(j));
+            });
+    const by =
+        (ends: typeof endsWord, visit: Visit): Visit =>
+        (old, next) =>
+            visit(divide(before, old, ends), divide(after, next, ends));
+    const oneByOne =
+        (visit: Visit): Visit =>
+        (old, next) =>
+            old.slice(0, next.length).forEach((line, i) => visit([line], [next[i]!]));
 
     const characters = by(endsUnit, (old, next) => trim(old, next, by(endsLine, oneByOne(by(endsUnit, trim)))));
     const words = by(isWordEnd, align(characters));
     const lines = align((old, next) => (old.length === next.length ? oneByOne(words) : words)(old, next));
     if (before.length > 0 && after.length > 0) {
-        lines(divide(before, [{ from: 0, to: before.length }], endsLine), divide(after, [{ from: 0, to: after.length }], endsLine));
+        lines(
+            divide(before, [{ from: 0, to: before.length }], endsLine),
+            divide(after, [{ from: 0, to: after.length }], endsLine),
+        );
     }
     return origins;
 }

@@ -14,11 +14,16 @@ const ENDS = ["dragend", "dragstart", "drop", "pointerdown"];
 export function guardDrop(start: Event, selected: () => string, exempt: EventTarget | undefined): () => void {
     const page = (start.target as Node).ownerDocument!;
     const dragged = selected();
-    const stop = listen(page, ENDS, (event) => {
-        stop();
-        if (event.type === "drop" && !(exempt && event.composedPath().includes(exempt)) && selected() !== dragged) {
-            event.preventDefault();
-        }
-    }, true);
+    const stop = listen(
+        page,
+        ENDS,
+        (event) => {
+            stop();
+            if (event.type === "drop" && !(exempt && event.composedPath().includes(exempt)) && selected() !== dragged) {
+                event.preventDefault();
+            }
+        },
+        true,
+    );
     return stop;
 }

@@ -17,7 +17,12 @@ export class EditorSteps extends UndoSteps {
     readonly #adopted: object;
 
     /** @param own the origin of the editor's edits that can be undone */
-    constructor(text: CollaborativeText, own: object, editor: { selection(): TextSelection | undefined }, suggester: Suggester | undefined) {
+    constructor(
+        text: CollaborativeText,
+        own: object,
+        editor: { selection(): TextSelection | undefined },
+        suggester: Suggester | undefined,
+    ) {
         const adopted = {};
         super(text, [own, adopted]);
         this.#text = text;
@@ -35,7 +40,7 @@ export class EditorSteps extends UndoSteps {
         super.follow(edits, origin, local);
         if (origin === this.#adopted) {
             this.undone?.push(edits);
-        } else if (origin === this.undo || local && origin === undefined) {
+        } else if (origin === this.undo || (local && origin === undefined)) {
             // This may have reverted a step: it can be an undo of the document, or a rejection.
             this.#history?.clear();
         } else if (origin !== this.#own) {
@@ -109,8 +114,11 @@ export class EditorSteps extends UndoSteps {
             }
         }
         // The attributes of a block are those of its marker.
-        isThere ||= marker !== undefined
-            && !this.#text.contents(marker, selection!.head).some((span) => "insert" in span && span.insert.includes("\n"));
+        isThere ||=
+            marker !== undefined &&
+            !this.#text
+                .contents(marker, selection!.head)
+                .some((span) => "insert" in span && span.insert.includes("\n"));
         return !isThere ? formatted : selection!.anchor === selection!.head ? selection!.head : undefined;
     }
 }

@@ -12,10 +12,11 @@ export function transformPosition(position: number, edits: readonly Edit[], afte
     let passed = 0;
     let result = position;
     for (const edit of edits) {
-        if (passed > position || passed === position && !after) {
+        if (passed > position || (passed === position && !after)) {
             break;
         }
-        result += "insert" in edit ? edit.insert.length : "delete" in edit ? -Math.min(edit.delete, position - passed) : 0;
+        result +=
+            "insert" in edit ? edit.insert.length : "delete" in edit ? -Math.min(edit.delete, position - passed) : 0;
         passed += consumed(edit);
     }
     return result;
@@ -23,7 +24,10 @@ export function transformPosition(position: number, edits: readonly Edit[], afte
 
 /** Returns by how many characters edits lengthen a text. */
 export function growthOf(edits: readonly Edit[]): number {
-    return edits.reduce((sum, edit) => sum + ("insert" in edit ? edit.insert.length : "delete" in edit ? -edit.delete : 0), 0);
+    return edits.reduce(
+        (sum, edit) => sum + ("insert" in edit ? edit.insert.length : "delete" in edit ? -edit.delete : 0),
+        0,
+    );
 }
 
 /** Returns whether edits change a range, or insert at one of its ends. */
@@ -64,8 +68,14 @@ export function transformEdits(edits: readonly Edit[], others: readonly Edit[], 
             const other = others[next] ?? { retain: Infinity };
             const length = Math.min(rest, consumed(other) - used);
             if ("retain" in other) {
-                const kept = Object.entries("retain" in edit ? edit.attributes ?? {} : {}).filter(([name]) => wins || !Object.hasOwn(other.attributes ?? {}, name));
-                result.push("delete" in edit ? { delete: length } : { retain: length, ...(kept.length > 0 && { attributes: Object.fromEntries(kept) }) });
+                const kept = Object.entries("retain" in edit ? (edit.attributes ?? {}) : {}).filter(
+                    ([name]) => wins || !Object.hasOwn(other.attributes ?? {}, name),
+                );
+                result.push(
+                    "delete" in edit
+                        ? { delete: length }
+                        : { retain: length, ...(kept.length > 0 && { attributes: Object.fromEntries(kept) }) },
+                );
             }
             rest -= length;
             used += length;

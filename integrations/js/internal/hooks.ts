@@ -31,16 +31,19 @@ export const isTreeNode = (value: unknown): boolean => typeof value === "object"
 export const placeOf = <Node extends object>(node: Node): Place<Node> => (node as Placed<Node>)[PLACE]();
 
 /** Returns a node and its ancestors, and nothing for another value. */
-export const lineageOf = (value: unknown): object[] => (isTreeNode(value) ? [value as object, ...lineageOf(placeOf(value as object).parent)] : []);
+export const lineageOf = (value: unknown): object[] =>
+    isTreeNode(value) ? [value as object, ...lineageOf(placeOf(value as object).parent)] : [];
 
 /** Returns the root of a node's tree, or its ancestor that was removed. */
 export const topOf = (node: unknown): object => lineageOf(node).at(-1)!;
 
 /** Returns the function that adds a listener to a node, or undefined for another object. */
-export const nodeEventsOf = (source: object | undefined) => hookOf<(event: string, listener: () => void) => () => void>(source, "thalweg.on");
+export const nodeEventsOf = (source: object | undefined) =>
+    hookOf<(event: string, listener: () => void) => () => void>(source, "thalweg.on");
 
 /** Sets whether the content of the next new node below this one goes to the node that another user has created concurrently. */
-export const setCreates = (node: object, next?: true): void => hookOf<(next?: true) => void>(node, "thalweg.creates")!(next);
+export const setCreates = (node: object, next?: true): void =>
+    hookOf<(next?: true) => void>(node, "thalweg.creates")!(next);
 
 /** Marks the edits of a tree, a map or a directory as the writes of a form, which never replace a value that their user has not seen. */
 export function asFormWrite<T>(owner: object, write: () => T): T {
@@ -75,11 +78,15 @@ export const reservedOpening = (): object => ({ [Symbol.for("thalweg.reserved")]
 export const anyUsersOpening = (): object => ({ [Symbol.for("thalweg.anyUser")]: true });
 
 /** Sets whether `stores/work.ts` decides on the question before leaving for a container or a session. Otherwise its client does. */
-export const setTracked = (link: object, tracked: boolean): void => void Reflect.set(link, Symbol.for("thalweg.tracked"), tracked);
+export const setTracked = (link: object, tracked: boolean): void =>
+    void Reflect.set(link, Symbol.for("thalweg.tracked"), tracked);
 
 /** Lets a function decide when and how often `synced()`, or the merge of a draft, does its work: JsPromises. */
-export const setAround = (container: object, method: "synced" | "merge", around: (call: () => Promise<void>) => Promise<void>): void =>
-    void Reflect.set(container, Symbol.for(`thalweg.${method}`), around);
+export const setAround = (
+    container: object,
+    method: "synced" | "merge",
+    around: (call: () => Promise<void>) => Promise<void>,
+): void => void Reflect.set(container, Symbol.for(`thalweg.${method}`), around);
 
 interface EditHooks {
     setSecrets(test: (edit: UnsentEdit) => boolean): void;
@@ -100,27 +107,41 @@ export function recordIds(container: object): () => string[] {
 }
 
 /** Returns whether another opening of the document has made an edit, for example before a reload. */
-export const isEarlier = (container: object, { id }: UnsentEdit): boolean => id?.startsWith(editHooksOf(container).lastId()[0]) === false;
+export const isEarlier = (container: object, { id }: UnsentEdit): boolean =>
+    id?.startsWith(editHooksOf(container).lastId()[0]) === false;
 
 /** Sets the test for the new edits that have a secret. No returned work has their values. */
-export const setSecrets = (container: object, test: (edit: UnsentEdit) => boolean): void => editHooksOf(container).setSecrets(test);
+export const setSecrets = (container: object, test: (edit: UnsentEdit) => boolean): void =>
+    editHooksOf(container).setSecrets(test);
 
 /** Takes edits out of the items of returned work. An item goes with its last one. */
-export const settleEdits = (container: object, edits: readonly UnsentEdit[]): void => editHooksOf(container).settle(JSON.stringify(edits.map(({ id }) => id)));
+export const settleEdits = (container: object, edits: readonly UnsentEdit[]): void =>
+    editHooksOf(container).settle(JSON.stringify(edits.map(({ id }) => id)));
 
 /** Returns the places of an edit. Those of a stored one may have to be read from its operation. */
 export const placesOf = (container: object, edit: UnsentEdit): readonly EditPlace[] =>
-    (edit.places?.length > 0 ? edit.places : editHooksOf(container).placesOf(edit));
+    edit.places?.length > 0 ? edit.places : editHooksOf(container).placesOf(edit);
 
 /** Tells a listener when another client removes the last handle that leads to a string, and when one is back: ShownChannels. */
-export function watchRemoval(container: object, path: string, listener: (removed: boolean) => void): (() => void) | undefined {
-    return hookOf<(path: string, listener: (removed: boolean) => void) => () => void>(container, "thalweg.watchRemoval")?.(path, listener);
+export function watchRemoval(
+    container: object,
+    path: string,
+    listener: (removed: boolean) => void,
+): (() => void) | undefined {
+    return hookOf<(path: string, listener: (removed: boolean) => void) => () => void>(
+        container,
+        "thalweg.watchRemoval",
+    )?.(path, listener);
 }
 
 /** Returns whether the token permits editing a string, or suggesting in it, in all parts that lead to it: StructureRights. */
 export function permits(container: object | undefined, text: object, suggesting: boolean): boolean {
     const path = (text as { handle?: { url: string } }).handle?.url;
-    return path === undefined || (hookOf<(path: string, suggesting: boolean) => boolean>(container, "thalweg.permits")?.(path, suggesting) ?? true);
+    return (
+        path === undefined ||
+        (hookOf<(path: string, suggesting: boolean) => boolean>(container, "thalweg.permits")?.(path, suggesting) ??
+            true)
+    );
 }
 
 export const tenantOf = (container: object) => hookOf<string>(container, "thalweg.tenant");
@@ -165,13 +186,19 @@ export interface StoreHealth {
 export const storeHealthOf = (document: object) => hookOf<StoreHealth>(document, "thalweg.storeHealth");
 
 /** Sets the listener for the connections of a client's documents. `again` is false if one has succeeded at the first attempt. */
-export const onConnected = (client: object, listener: (container: { readonly id: string | undefined }, again: boolean) => void): void =>
-    void Reflect.set(client, Symbol.for("thalweg.connected"), listener);
+export const onConnected = (
+    client: object,
+    listener: (container: { readonly id: string | undefined }, again: boolean) => void,
+): void => void Reflect.set(client, Symbol.for("thalweg.connected"), listener);
 
 export const workHooksOf = (container: object) => hookOf<WorkHooks>(container, "thalweg.work");
 
-export type ClientStores = readonly [options: ClientOptions, tenant: string, listStreams: (store: string, onlyOwn: boolean) => Promise<string>,
-    userIdOf?: (store: string) => string | undefined];
+export type ClientStores = readonly [
+    options: ClientOptions,
+    tenant: string,
+    listStreams: (store: string, onlyOwn: boolean) => Promise<string>,
+    userIdOf?: (store: string) => string | undefined,
+];
 
 /** Returns what lists the stores of a client, or undefined if it has no service. */
 export const storesOf = (client: object) => hookOf<() => ClientStores>(client, "thalweg.stores")?.();
@@ -201,7 +228,7 @@ export interface TabBacklog {
 /** The event of the window that follows each change of these, or of `isTabFull`. */
 export const TAB_CHANGED = "thalweg-tab";
 
-export const tabBacklogs = (): TabBacklog[] => [...hookOf<Set<TabBacklog>>(globalThis, "thalweg.left") ?? []];
+export const tabBacklogs = (): TabBacklog[] => [...(hookOf<Set<TabBacklog>>(globalThis, "thalweg.left") ?? [])];
 
 /** Returns whether a reload would lose edits, because the session storage has refused them: TabStorage. */
 export const isTabFull = (): boolean => !!hookOf<Set<string>>(globalThis, "thalweg.full")?.size;
@@ -216,11 +243,14 @@ export const hideFromEditors = (map: object): void => hookOf<() => void>(map, "t
 
 // Local-first texts. Each program has its own class of them, and thalweg-local.js sets this member, too.
 
-export const textClassOf = (text: object) => Reflect.get(text, Symbol.for("thalweg.class")) as typeof TextDocument | undefined;
+export const textClassOf = (text: object) =>
+    Reflect.get(text, Symbol.for("thalweg.class")) as typeof TextDocument | undefined;
 
-export const setTextClass = (type: { readonly prototype: object }): void => void Reflect.set(type.prototype, Symbol.for("thalweg.class"), type);
+export const setTextClass = (type: { readonly prototype: object }): void =>
+    void Reflect.set(type.prototype, Symbol.for("thalweg.class"), type);
 
 // The page.
 
 /** Gives `ThalwegClient.inMemory()` its service: JsInMemory. */
-export const setInMemoryService = (module: { readonly startService: unknown }): void => void Reflect.set(globalThis, Symbol.for("thalweg.inMemory"), module);
+export const setInMemoryService = (module: { readonly startService: unknown }): void =>
+    void Reflect.set(globalThis, Symbol.for("thalweg.inMemory"), module);

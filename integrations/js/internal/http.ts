@@ -52,7 +52,7 @@ export async function readBody(request: Request): Promise<string | Response> {
 
 /** Returns the result of a deletion, or throws its error. */
 export async function wasDeleted(response: Response): Promise<boolean> {
-    const body = await response.json() as { deleted: boolean; message: string };
+    const body = (await response.json()) as { deleted: boolean; message: string };
     if (!response.ok) {
         throw new Error(body.message);
     }

@@ -29,7 +29,12 @@ export const timeout: Schedule = (millis, task) => {
 };
 
 /** Returns the settings of the compiled hub, or throws if the options are invalid. */
-export function settingsOf(module: typeof compiled, options: HubOptions, maxMemory: number, pollInterval?: number): string {
+export function settingsOf(
+    module: typeof compiled,
+    options: HubOptions,
+    maxMemory: number,
+    pollInterval?: number,
+): string {
     const tenants = Object.entries(options.tenants ?? {}).map(([id, keys]) => [id, [keys ?? []].flat()]);
     const settings = JSON.stringify({
         tenants: Object.fromEntries(tenants),
@@ -68,8 +73,12 @@ export class Hub {
     /** Returns the stream of the document of an HTTP request, or the response that rejects the request. */
     locateRequest(request: Request, path: string): string | Response {
         let rejection: Response | undefined;
-        const stream = (this.#service ??= this.#create()).locateRequest(request.method, path,
-            request.headers.get("authorization") ?? "", (status, body) => (rejection = json(status, body)));
+        const stream = (this.#service ??= this.#create()).locateRequest(
+            request.method,
+            path,
+            request.headers.get("authorization") ?? "",
+            (status, body) => (rejection = json(status, body)),
+        );
         return stream ?? rejection ?? error(404, "Not Found");
     }
 
@@ -132,10 +141,12 @@ export class Hub {
     #ask(question: (service: compiled.Service, respond: compiled.Respond) => void): Promise<Response> {
         return new Promise((resolve) => {
             this.#requests.add(resolve);
-            this.#call(this.#instance, (service) => question(service, (status, body, retrySeconds) => {
-                this.#requests.delete(resolve);
-                resolve(json(status, body, retrySeconds));
-            }));
+            this.#call(this.#instance, (service) =>
+                question(service, (status, body, retrySeconds) => {
+                    this.#requests.delete(resolve);
+                    resolve(json(status, body, retrySeconds));
+                }),
+            );
         });
     }
 
@@ -181,31 +192,49 @@ export class Hub {
             warn: (message) => console.warn(message),
             schedule: (millis, task) => {
                 const timer = nextTimer();
-                this.#timers.set(timer, schedule(millis, () => {
-                    this.#timers.delete(timer);
-                    this.#call(instance, () => task());
-                }));
+                this.#timers.set(
+                    timer,
+                    schedule(millis, () => {
+                        this.#timers.delete(timer);
+                        this.#call(instance, () => task());
+                    }),
+                );
                 return timer;
             },
             watch: (keys, changed) => {
                 const timer = nextTimer();
-                this.#timers.set(timer, store.watch?.([...keys], () => this.#call(instance, () => changed())) ?? (() => {}));
+                this.#timers.set(
+                    timer,
+                    store.watch?.([...keys], () => this.#call(instance, () => changed())) ?? (() => {}),
+                );
                 return timer;
             },
             cancel: (timer) => {
                 this.#timers.get(timer)?.();
                 this.#timers.delete(timer);
             },
-            list: (from, to, limit, listed) => settle(store.list(from, to, limit), [], (entries, failure) => listed(
-                entries.map(({ key, value, stamp }) => (
-                    { key, stamp, value: new Int8Array(value.buffer, value.byteOffset, value.length) })),
-                failure,
-            )),
-            commit: (key, stamp, keys, values, deletions, committed) => settle(
-                store.commit(key, stamp, keys.map((name, i) => [name, new Uint8Array(values[i] ?? [])]), deletions),
-                false,
-                committed,
-            ),
+            list: (from, to, limit, listed) =>
+                settle(store.list(from, to, limit), [], (entries, failure) =>
+                    listed(
+                        entries.map(({ key, value, stamp }) => ({
+                            key,
+                            stamp,
+                            value: new Int8Array(value.buffer, value.byteOffset, value.length),
+                        })),
+                        failure,
+                    ),
+                ),
+            commit: (key, stamp, keys, values, deletions, committed) =>
+                settle(
+                    store.commit(
+                        key,
+                        stamp,
+                        keys.map((name, i) => [name, new Uint8Array(values[i] ?? [])]),
+                        deletions,
+                    ),
+                    false,
+                    committed,
+                ),
         };
     }
 }

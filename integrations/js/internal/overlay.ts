@@ -17,15 +17,20 @@ const RULES = `
 /** Whether the page's styles have given an element its place. The children of flex and grid containers are always blocks. */
 function isPlaced(element: HTMLElement, view: Window): boolean {
     const { position, cssFloat, order, gridRowStart, gridColumnStart, display } = view.getComputedStyle(element);
-    return `${position} ${cssFloat} ${order} ${gridRowStart} ${gridColumnStart}` !== "static none 0 auto auto"
-        || !display.startsWith("inline") && !/flex|grid|contents/.test(view.getComputedStyle(element.parentElement!).display);
+    return (
+        `${position} ${cssFloat} ${order} ${gridRowStart} ${gridColumnStart}` !== "static none 0 auto auto" ||
+        (!display.startsWith("inline") &&
+            !/flex|grid|contents/.test(view.getComputedStyle(element.parentElement!).display))
+    );
 }
 
 /* A name would cover a checkbox, and a widget may hide its control. */
 function boxOf(control: Element): DOMRect {
-    const label = control.matches("[type=checkbox], [type=radio]") ? (control as HTMLInputElement).labels?.[0] : undefined;
+    const label = control.matches("[type=checkbox], [type=radio]")
+        ? (control as HTMLInputElement).labels?.[0]
+        : undefined;
     const box = (label ?? control).getBoundingClientRect();
-    return box.width > 1 ? box : control.parentElement?.getBoundingClientRect() ?? box;
+    return box.width > 1 ? box : (control.parentElement?.getBoundingClientRect() ?? box);
 }
 
 /** Keeps a note on the upper edge of a control until the returned function is called, unless the page places it itself. */

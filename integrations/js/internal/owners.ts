@@ -10,7 +10,8 @@ interface Structure {
 }
 
 /* A field can have the name "constructor". */
-const typeOf = (node: object) => (Object.getPrototypeOf(node) as { constructor: { identifier?: string } }).constructor.identifier;
+const typeOf = (node: object) =>
+    (Object.getPrototypeOf(node) as { constructor: { identifier?: string } }).constructor.identifier;
 const structureOf = (value: Structure) => value.structure ?? value;
 
 /* Each view has its own objects for the nodes, so only their types can be compared. */
@@ -26,7 +27,10 @@ function hasRootLike(tree: SharedTree, node: object): boolean {
 export function partOf(initialObjects: object, value: object): string | undefined {
     const [parts, isNode] = [initialObjects as Record<string, Structure>, isTreeNode(value)];
     const id = isNode ? placeOf(value).tree : structureOf(value).id;
-    const names = Object.keys(parts).filter((name) => id !== undefined && structureOf(parts[name]!).id === id && "viewWith" in parts[name]! === isNode);
-    const isOwner = (name: string) => (isNode ? hasRootLike(parts[name] as SharedTree, value) : structureOf(parts[name]!) === structureOf(value));
-    return names.length > 1 ? names.find(isOwner) ?? names[0] : names[0];
+    const names = Object.keys(parts).filter(
+        (name) => id !== undefined && structureOf(parts[name]!).id === id && "viewWith" in parts[name]! === isNode,
+    );
+    const isOwner = (name: string) =>
+        isNode ? hasRootLike(parts[name] as SharedTree, value) : structureOf(parts[name]!) === structureOf(value);
+    return names.length > 1 ? (names.find(isOwner) ?? names[0]) : names[0];
 }

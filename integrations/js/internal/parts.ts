@@ -14,8 +14,10 @@ const CHECK = "$";
 const PATH = "path";
 
 const isPart = (key: string, value: JsonValue) => Array.isArray(value) && key.indexOf(".") > 0 && !key.startsWith("$.");
-const partOf = (members: Attributes, name: string): JsonValue[] => (Object.hasOwn(members, name) ? [members[name]!] : []);
-const partKeys = (stored: Attributes, key: string) => Object.keys(stored).filter((name) => name.startsWith(`${key}.`) && isPart(name, stored[name]!));
+const partOf = (members: Attributes, name: string): JsonValue[] =>
+    Object.hasOwn(members, name) ? [members[name]!] : [];
+const partKeys = (stored: Attributes, key: string) =>
+    Object.keys(stored).filter((name) => name.startsWith(`${key}.`) && isPart(name, stored[name]!));
 
 /** Returns the parts of a value that count, and what they apply to. */
 function storedParts(stored: Attributes, key: string): { base: JsonValue; parts: Parts } {
@@ -25,7 +27,7 @@ function storedParts(stored: Attributes, key: string): { base: JsonValue; parts:
     if (Array.isArray(check) && !sameJson(check[1], whole)) {
         return { base: whole, parts };
     }
-    const base = Array.isArray(check) ? check[0] as JsonValue : whole;
+    const base = Array.isArray(check) ? (check[0] as JsonValue) : whole;
     for (const name of partKeys(stored, key)) {
         const part = stored[name] as JsonValue[];
         if (part !== check && sameJson(part[0], base)) {
@@ -89,10 +91,12 @@ export function combined(stored: Attributes): Attributes {
     if (!keys.some((key) => isPart(key, stored[key]!))) {
         return stored;
     }
-    return Object.fromEntries([...new Set([...keys.filter((key) => !isPart(key, stored[key]!)), "$in", TEXT_STYLE])].flatMap((key) => {
-        const value = key === "$in" || !key.startsWith("$") ? combinedValue(stored, key) : stored[key]!;
-        return value === null ? [] : [[key, value]];
-    }));
+    return Object.fromEntries(
+        [...new Set([...keys.filter((key) => !isPart(key, stored[key]!)), "$in", TEXT_STYLE])].flatMap((key) => {
+            const value = key === "$in" || !key.startsWith("$") ? combinedValue(stored, key) : stored[key]!;
+            return value === null ? [] : [[key, value]];
+        }),
+    );
 }
 
 /**
@@ -107,12 +111,21 @@ function changeWhole(stored: Attributes, key: string, whole: JsonValue): Attribu
     return { [key]: whole, ...Object.fromEntries(partKeys(stored, key).map((name) => [name, null])) };
 }
 
-function changeParts(stored: Attributes, key: string, whole: JsonValue, base: JsonValue, kept: Parts, changed: Parts): Attributes {
+function changeParts(
+    stored: Attributes,
+    key: string,
+    whole: JsonValue,
+    base: JsonValue,
+    kept: Parts,
+    changed: Parts,
+): Attributes {
     return Object.fromEntries([
         // In a local-first text, only adjacent keys are sure to have the same last writer.
         [key, whole],
         [`${key}.${CHECK}`, [base, whole]],
-        ...partKeys(stored, key).filter((name) => name !== `${key}.${CHECK}` && !kept.has(name.slice(key.length + 1))).map((name) => [name, null]),
+        ...partKeys(stored, key)
+            .filter((name) => name !== `${key}.${CHECK}` && !kept.has(name.slice(key.length + 1)))
+            .map((name) => [name, null]),
         ...[...changed].map(([name, part]) => [`${key}.${name}`, [base, ...part]]),
     ]) as Attributes;
 }
@@ -121,7 +134,8 @@ function changeMark(stored: Attributes, key: string, present: JsonValue | undefi
     const after = membersOf(wanted);
     const names = differing(membersOf(present), after);
     // Two new links or comments must not be mixed.
-    const inParts = key === TEXT_STYLE ? names.length > 0 : names.length === 1 && present !== undefined && wanted !== null;
+    const inParts =
+        key === TEXT_STYLE ? names.length > 0 : names.length === 1 && present !== undefined && wanted !== null;
     if (!inParts || names.includes(CHECK)) {
         return changeWhole(stored, key, wanted);
     }
@@ -129,7 +143,12 @@ function changeMark(stored: Attributes, key: string, present: JsonValue | undefi
     return changeParts(stored, key, wanted, base, parts, new Map(names.map((name) => [name, partOf(after, name)])));
 }
 
-function changeContainers(stored: Attributes, present: JsonValue | undefined, wanted: readonly JsonValue[], shared: number): Attributes {
+function changeContainers(
+    stored: Attributes,
+    present: JsonValue | undefined,
+    wanted: readonly JsonValue[],
+    shared: number,
+): Attributes {
     const whole = wanted.length > 0 ? wanted : null;
     if (!Array.isArray(present)) {
         // Nobody can change an attribute of a container meanwhile.
@@ -138,13 +157,20 @@ function changeContainers(stored: Attributes, present: JsonValue | undefined, wa
     const before = present as JsonValue[];
     const nesting = (entries: readonly JsonValue[]) => {
         const last = innermost(entries);
-        return entries.map(membersOf).map((entry, i) => (i < shared || last.get(entry.type) === i ? { ...entry, attrs: null } : entry));
+        return entries
+            .map(membersOf)
+            .map((entry, i) => (i < shared || last.get(entry.type) === i ? { ...entry, attrs: null } : entry));
     };
     const { base, parts } = storedParts(stored, "$in");
     const types = [...innermost(wanted)] as [string, number][];
     if (sameJson(nesting(before), nesting(wanted))) {
-        const changed = new Map(types.flatMap(([type, i]) => differing(attrsOf(before[i]), attrsOf(wanted[i]))
-            .map((name) => [`${type}.${name}`, partOf(attrsOf(wanted[i]), name)] as const)));
+        const changed = new Map(
+            types.flatMap(([type, i]) =>
+                differing(attrsOf(before[i]), attrsOf(wanted[i])).map(
+                    (name) => [`${type}.${name}`, partOf(attrsOf(wanted[i]), name)] as const,
+                ),
+            ),
+        );
         return changed.size === 0 ? {} : changeParts(stored, "$in", whole, base, parts, changed);
     }
     // The path gets the values that the remaining parts have replaced, so that these can still be undone.
@@ -168,9 +194,15 @@ function changeContainers(stored: Attributes, present: JsonValue | undefined, wa
  */
 export function storedChanges(stored: Attributes, changes: Attributes, shared = 0): Attributes {
     const present = combined(stored);
-    const entries = Object.entries(changes).flatMap(([key, wanted]) => Object.entries(
-        key === "$in" ? changeContainers(stored, present.$in, (wanted ?? []) as JsonValue[], shared)
-            : key.startsWith("$") ? { [key]: wanted } : changeMark(stored, key, present[key], wanted)));
+    const entries = Object.entries(changes).flatMap(([key, wanted]) =>
+        Object.entries(
+            key === "$in"
+                ? changeContainers(stored, present.$in, (wanted ?? []) as JsonValue[], shared)
+                : key.startsWith("$")
+                  ? { [key]: wanted }
+                  : changeMark(stored, key, present[key], wanted),
+        ),
+    );
     // A suggested format would be pending again if its attribute got the same value later.
     const replaced = entries.map(([key]) => [`$format:${key}`, null] as const).filter(([key]) => key in stored);
     return Object.fromEntries([...entries, ...replaced]);

@@ -14,8 +14,13 @@ const TECHNICAL: unknown[] = ["invalid-value", "unreadable-value", "batch-too-la
 export const isTechnical = ({ code, key }: Problem): boolean => key !== undefined && TECHNICAL.includes(code);
 
 /** Returns the fields that make a linked row invalid. The path is empty if the form has no such field. */
-export function violationsOf({ reason, arguments: given }: Problem): { readonly path: string; readonly reason: string }[] {
+export function violationsOf({
+    reason,
+    arguments: given,
+}: Problem): { readonly path: string; readonly reason: string }[] {
     // A rule cannot give arguments, so it has the syntax "name: message; …" for them.
-    const values = given ?? reason.split(/; (?=[\w.]+: )/).flatMap((part) => /^([\w.]+): (.*)/s.exec(part)?.slice(1) ?? ["", part]);
+    const values =
+        given ??
+        reason.split(/; (?=[\w.]+: )/).flatMap((part) => /^([\w.]+): (.*)/s.exec(part)?.slice(1) ?? ["", part]);
     return values.flatMap((path, i) => (i % 2 === 0 ? { path, reason: values[i + 1] ?? "" } : []));
 }

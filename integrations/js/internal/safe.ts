@@ -24,7 +24,9 @@ export interface Removal {
 /** What an editor accepts beyond the defaults, and how it tells of the rest. */
 export interface ContentOptions {
     /** Further URL schemes, such as `{ link: ["slack"] }`. `javascript`, `vbscript` and `data` are errors. */
-    readonly schemes?: { readonly link?: readonly string[] | undefined; readonly image?: readonly string[] | undefined } | undefined;
+    readonly schemes?:
+        | { readonly link?: readonly string[] | undefined; readonly image?: readonly string[] | undefined }
+        | undefined;
     /**
      * Is asked about each URL, style or value of an unexpected type that the binding would refuse, and returns whether to
      * accept it. A URL that runs a script is never accepted.
@@ -36,7 +38,10 @@ export interface ContentOptions {
 
 function schemeOf(url: string): string | undefined {
     // Browsers ignore some control characters and spaces in and before a scheme.
-    return /^([^:/?#]*):/.exec(url)?.[1]?.replace(/[^!-\uFFFF]/g, "").toLowerCase();
+    return /^([^:/?#]*):/
+        .exec(url)?.[1]
+        ?.replace(/[^!-\uFFFF]/g, "")
+        .toLowerCase();
 }
 
 /** Returns whether an application may allow all URLs with a scheme. */
@@ -46,7 +51,9 @@ export function isHarmlessScheme(scheme: string): boolean {
 
 /* An array becomes its first element when it is converted to a string. */
 function runsScript(value: JsonValue | undefined): boolean {
-    return Array.isArray(value) ? runsScript(value[0] as JsonValue) : typeof value === "string" && SCRIPT_SCHEMES.includes(schemeOf(value) ?? "");
+    return Array.isArray(value)
+        ? runsScript(value[0] as JsonValue)
+        : typeof value === "string" && SCRIPT_SCHEMES.includes(schemeOf(value) ?? "");
 }
 
 /** The {@link ContentOptions} of one editor. */
@@ -57,9 +64,17 @@ export class Policy {
     constructor(private readonly options: ContentOptions = {}) {
         const allowed = (use: keyof typeof SCHEMES) => {
             const more = options.schemes?.[use] ?? [];
-            if (!Array.isArray(more) || !more.every((scheme) => typeof scheme === "string" && isHarmlessScheme(scheme))) {
-                throw Object.assign(new RangeError(`schemes.${use} must be an array of schemes without a colon, other than `
-                    + `javascript, vbscript and data, was ${JSON.stringify(more)}`), { code: "argument" });
+            if (
+                !Array.isArray(more) ||
+                !more.every((scheme) => typeof scheme === "string" && isHarmlessScheme(scheme))
+            ) {
+                throw Object.assign(
+                    new RangeError(
+                        `schemes.${use} must be an array of schemes without a colon, other than ` +
+                            `javascript, vbscript and data, was ${JSON.stringify(more)}`,
+                    ),
+                    { code: "argument" },
+                );
             }
             return [...SCHEMES[use], ...more.map((scheme: string) => scheme.toLowerCase())];
         };
@@ -69,8 +84,17 @@ export class Policy {
     /** Returns whether an attribute is a URL that is relative or allowed, and else reports it. */
     acceptsUrl(type: string, name: string, url: JsonValue, use: keyof typeof SCHEMES): boolean {
         const scheme = typeof url === "string" ? schemeOf(url) : "";
-        return scheme === undefined || this.#schemes[use].includes(scheme) || use === "image" && typeof url === "string" && RASTER_IMAGE.test(url)
-            || this.allows(type, name, url, runsScript(url) ? "the URL would run a script" : `the URL's scheme is not in the option schemes.${use}`);
+        return (
+            scheme === undefined ||
+            this.#schemes[use].includes(scheme) ||
+            (use === "image" && typeof url === "string" && RASTER_IMAGE.test(url)) ||
+            this.allows(
+                type,
+                name,
+                url,
+                runsScript(url) ? "the URL would run a script" : `the URL's scheme is not in the option schemes.${use}`,
+            )
+        );
     }
 
     /** Returns whether the application allows a value that the binding would refuse, and else reports it. */
@@ -102,6 +126,9 @@ export class Policy {
 
 /** Returns a CSS colour that is a name, hexadecimal, or a function of numbers such as `rgb(0 90 200)`, and else undefined. */
 export function safeColor(color: unknown): string | undefined {
-    return typeof color === "string" && color.length <= 64
-        && /^(?:#[\da-f]{3,8}|[a-z]+|(?:rgba?|hsla?|hwb|(?:ok)?l(?:ab|ch))\([\da-z\s.,%/+-]+\))$/i.test(color) ? color : undefined;
+    return typeof color === "string" &&
+        color.length <= 64 &&
+        /^(?:#[\da-f]{3,8}|[a-z]+|(?:rgba?|hsla?|hwb|(?:ok)?l(?:ab|ch))\([\da-z\s.,%/+-]+\))$/i.test(color)
+        ? color
+        : undefined;
 }

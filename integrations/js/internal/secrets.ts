@@ -30,4 +30,5 @@ export function isSecret(control: Element): boolean {
 }
 
 /** Whether a control has card data or a one-time code, which its page has not chosen to share. */
-export const isUnshared = (control: Element): boolean => isSecret(control) && !isPassword(control) && !control.hasAttribute("data-thalweg-bound");
+export const isUnshared = (control: Element): boolean =>
+    isSecret(control) && !isPassword(control) && !control.hasAttribute("data-thalweg-bound");

@@ -28,18 +28,27 @@ export interface SendingQuestion {
  *
  * @param describe returns the page's own text
  */
-export function askToSend(describe: (problem: Problem) => string | undefined, answer: (send: boolean) => void): SendingQuestion {
+export function askToSend(
+    describe: (problem: Problem) => string | undefined,
+    answer: (send: boolean) => void,
+): SendingQuestion {
     const textOf = (problem: Problem) => describe(problem) || wording.translate?.(problem, undefined) || problem.reason;
     const message = create("p", { id: elementId() });
     const dialog = createDialog("thalweg-unsaved", message);
     message.setAttribute("aria-live", "polite");
     const anyway = button("", () => answer(true));
     // The first button gets the focus, so a further Enter sends nothing.
-    dialog.append(button(textOf(CANCEL), () => answer(false)), " ", anyway);
+    dialog.append(
+        button(textOf(CANCEL), () => answer(false)),
+        " ",
+        anyway,
+    );
     dialog.addEventListener("close", () => answer(false));
     return {
         show(failed, isLink) {
-            message.textContent = textOf(isLink ? failed ? LEAVE_FAILED : LEAVE_WAITING : failed ? SEND_FAILED : SEND_WAITING);
+            message.textContent = textOf(
+                isLink ? (failed ? LEAVE_FAILED : LEAVE_WAITING) : failed ? SEND_FAILED : SEND_WAITING,
+            );
             anyway.textContent = textOf(isLink ? LEAVE_ANYWAY : SEND_ANYWAY);
             if (!dialog.isConnected) {
                 dialog.open = false;

@@ -18,12 +18,14 @@ export const givenBackend = (): Backend | undefined => Reflect.get(globalThis, G
 export const giveBackend = (backend: Backend): void => void Reflect.set(globalThis, GIVEN, backend);
 
 /** Returns the URL below which the starter has its routes: that of `setBackend`, that which the WebJar's `document.js` has found, or the default. */
-export const starterPath = (): string => givenBackend()?.url ?? (Reflect.get(globalThis, PATH) as string | undefined) ?? "/thalweg";
+export const starterPath = (): string =>
+    givenBackend()?.url ?? (Reflect.get(globalThis, PATH) as string | undefined) ?? "/thalweg";
 
 export const setStarterPath = (url: string): void => void Reflect.set(globalThis, PATH, url);
 
 /** A variable of the page can replace the global `origin`. But only that has the origin of a frame with `srcdoc`. */
-export const pageOrigin = (): string => (document.location.origin === "null" ? globalThis.origin : document.location.origin);
+export const pageOrigin = (): string =>
+    document.location.origin === "null" ? globalThis.origin : document.location.origin;
 
 export const isOfPage = (url: string): boolean => new URL(url, document.baseURI).origin === pageOrigin();
 
@@ -46,6 +48,13 @@ export async function send(url: string, init: RequestInit): Promise<Response> {
  * also empty for another origin, which that route refuses.
  */
 export async function csrfParameters(path = starterPath()): Promise<Record<string, string>> {
-    const response = isOfPage(path) ? await send(`${path}/csrf`, { headers: JSON_HEADERS, mode: "same-origin", redirect: "manual", cache: "no-store" }) : undefined;
-    return response?.ok ? await response.json().catch(() => ({})) as Record<string, string> : {};
+    const response = isOfPage(path)
+        ? await send(`${path}/csrf`, {
+              headers: JSON_HEADERS,
+              mode: "same-origin",
+              redirect: "manual",
+              cache: "no-store",
+          })
+        : undefined;
+    return response?.ok ? ((await response.json().catch(() => ({}))) as Record<string, string>) : {};
 }

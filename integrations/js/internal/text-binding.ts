@@ -42,7 +42,9 @@ export interface TextChange {
 export function collaborativeText(text: Text): CollaborativeText {
     const found = typeof text === "object" && text !== null && "collaborative" in text ? text.collaborative() : text;
     if (typeof found?.holdRemote !== "function") {
-        throw invalidArgument(`text must be a SharedString, a TextDocument or a CollaborativeText, was ${String(text)}`);
+        throw invalidArgument(
+            `text must be a SharedString, a TextDocument or a CollaborativeText, was ${String(text)}`,
+        );
     }
     return found;
 }
@@ -79,13 +81,29 @@ export class TextBinding<Steps extends UndoSteps = UndoSteps> {
     #endDrag: (() => void) | undefined;
 
     /** @param stepsOf receives the origin of the edits that can be undone */
-    constructor(text: Text, protected readonly editor: BoundText, stepsOf: (text: CollaborativeText, own: object) => Steps) {
+    constructor(
+        text: Text,
+        protected readonly editor: BoundText,
+        stepsOf: (text: CollaborativeText, own: object) => Steps,
+    ) {
         this.text = collaborativeText(text);
         this.#isShared = (text as { handle?: unknown }).handle !== undefined;
         this.steps = stepsOf(this.text, this);
-        this.composition = new Composition(this.text, (event, listener) => this.listen(event, listener), () => this.showDelayed());
+        this.composition = new Composition(
+            this.text,
+            (event, listener) => this.listen(event, listener),
+            () => this.showDelayed(),
+        );
         this.ends.push(this.text.on("changed", (change) => this.follow(change)));
-        this.listen("dragstart", (event) => (this.#endDrag = guardDrop(event, () => this.#selectedText(), editor.followsDrags ? editor.dom : undefined)));
+        this.listen(
+            "dragstart",
+            (event) =>
+                (this.#endDrag = guardDrop(
+                    event,
+                    () => this.#selectedText(),
+                    editor.followsDrags ? editor.dom : undefined,
+                )),
+        );
     }
 
     /** @param isShown whether the editor has the change already */
@@ -113,7 +131,9 @@ export class TextBinding<Steps extends UndoSteps = UndoSteps> {
 
     #selectedText(): string {
         const { anchor = 0, head = 0 } = this.selection() ?? {};
-        return (this.text.contents(Math.min(anchor, head), Math.max(anchor, head)) as Span[]).map(({ insert }) => insert).join("");
+        return (this.text.contents(Math.min(anchor, head), Math.max(anchor, head)) as Span[])
+            .map(({ insert }) => insert)
+            .join("");
     }
 
     /** Shows the remote changes that wait only for further ones. The editor then has the present text. */
@@ -133,7 +153,7 @@ export class TextBinding<Steps extends UndoSteps = UndoSteps> {
             if (this.#size >= MAX_BATCH) {
                 this.showBatch();
             }
-        } else if (this.#batching || this.delaying || this.composition.hasDraft && this.endsDraft(edits)) {
+        } else if (this.#batching || this.delaying || (this.composition.hasDraft && this.endsDraft(edits))) {
             this.delayed.push(edits);
             this.showBatch();
         } else {
@@ -156,7 +176,8 @@ export class TextBinding<Steps extends UndoSteps = UndoSteps> {
 
     protected selection(): TextSelection | undefined {
         const selection = this.editor.selection();
-        const follow = (position: number) => this.delayed.reduce((at, edits) => transformPosition(at, edits, false), position);
+        const follow = (position: number) =>
+            this.delayed.reduce((at, edits) => transformPosition(at, edits, false), position);
         return selection && { anchor: follow(selection.anchor), head: follow(selection.head) };
     }
 
@@ -233,7 +254,14 @@ export class TextBinding<Steps extends UndoSteps = UndoSteps> {
         const { dom } = this.editor;
         const view = (dom as Partial<Element>).ownerDocument?.defaultView;
         if (!changed && view) {
-            dom.dispatchEvent(new view.CustomEvent(UNDO_REFUSED, { bubbles: true, composed: true, cancelable: true, detail: { redo } }));
+            dom.dispatchEvent(
+                new view.CustomEvent(UNDO_REFUSED, {
+                    bubbles: true,
+                    composed: true,
+                    cancelable: true,
+                    detail: { redo },
+                }),
+            );
         }
         return changed;
     }

@@ -8,7 +8,11 @@ import { sameJson } from "./json.js";
 /* Returns the position and the edit of a change that has only one. */
 function onlyEdit(edits: readonly Edit[]): [number, Edit?] {
     const [first, second] = edits;
-    return edits.length === 2 && "retain" in first! && !first.attributes ? [first.retain, second!] : edits.length === 1 ? [0, first!] : [0];
+    return edits.length === 2 && "retain" in first! && !first.attributes
+        ? [first.retain, second!]
+        : edits.length === 1
+          ? [0, first!]
+          : [0];
 }
 
 /** Returns one change for an insertion within a line, and for a change that continues it or deletes a part of its end. */
@@ -18,8 +22,12 @@ export function joinTyping(earlier: readonly Edit[], later: readonly Edit[]): Ed
         return undefined;
     }
     const added = "insert" in next ? next.insert : "";
-    const continues = position > start && position + consumed(next) === start + typed.insert.length
-        && (!("insert" in next) || sameJson(typed.attributes, next.attributes))
-        && ![typed.insert, added].some((text) => text.includes(BLOCK_END) || text.includes(MARKER));
-    return continues ? [...earlier.slice(0, -1), { ...typed, insert: typed.insert.slice(0, position - start) + added }] : undefined;
+    const continues =
+        position > start &&
+        position + consumed(next) === start + typed.insert.length &&
+        (!("insert" in next) || sameJson(typed.attributes, next.attributes)) &&
+        ![typed.insert, added].some((text) => text.includes(BLOCK_END) || text.includes(MARKER));
+    return continues
+        ? [...earlier.slice(0, -1), { ...typed, insert: typed.insert.slice(0, position - start) + added }]
+        : undefined;
 }

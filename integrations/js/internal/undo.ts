@@ -60,7 +60,7 @@ export class UndoSteps {
      * @param select moves the caret to the change
      */
     revert(again: boolean, select?: (position: number) => void): boolean {
-        const changes: (readonly Edit[])[] = this.undone = [];
+        const changes: (readonly Edit[])[] = (this.undone = []);
         this.stopCapturing();
         const changed = this.run(again);
         this.stopCapturing();

@@ -17,7 +17,7 @@ function record(event: Event): void {
         latestLeaving = event;
     } else if (isTrusted && (type !== "pointermove" || buttons > 0)) {
         count++;
-        if (type === "input" || type === "keydown" && EDITING_KEYS.test((event as KeyboardEvent).key)) {
+        if (type === "input" || (type === "keydown" && EDITING_KEYS.test((event as KeyboardEvent).key))) {
             latestTyping = { target: event.composedPath()[0], count };
         }
     }
@@ -26,7 +26,9 @@ function record(event: Event): void {
 /** Returns the present moment, for `hasActedSince`. The first call begins to follow the user. */
 export function presentMoment(): number {
     // Adding a listener again has no effect.
-    [...ACTIONS, ...LEAVING].forEach((type) => globalThis.document?.defaultView?.addEventListener(type, record, { capture: true, passive: true }));
+    [...ACTIONS, ...LEAVING].forEach((type) =>
+        globalThis.document?.defaultView?.addEventListener(type, record, { capture: true, passive: true }),
+    );
     return count;
 }
 
@@ -39,5 +41,5 @@ export function presentMoment(): number {
 export function hasActedSince(moment: number, hasTyped: boolean): boolean {
     // An event has no path once it has been dispatched.
     const left = latestLeaving?.composedPath()[0];
-    return count > moment && (!left || hasTyped || latestTyping?.target === left && latestTyping.count > moment);
+    return count > moment && (!left || hasTyped || (latestTyping?.target === left && latestTyping.count > moment));
 }

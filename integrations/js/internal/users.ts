@@ -24,7 +24,10 @@ class ConnectedUsers {
             this.#ends = [
                 document.audience?.on("*", () => this.#update()),
                 document.on("closed", () => this.#update()),
-                document.presence.on("valueChanged", ({ workspace, name }) => workspace === NAMESPACE && name === SELECTION && this.readCursors()),
+                document.presence.on(
+                    "valueChanged",
+                    ({ workspace, name }) => workspace === NAMESPACE && name === SELECTION && this.readCursors(),
+                ),
             ];
             this.readCursors();
             this.#update();
@@ -42,7 +45,12 @@ class ConnectedUsers {
         const { presence, audience } = this.document;
         const cursors = presence.workspace(NAMESPACE).latest(SELECTION);
         for (const { name, value } of [...cursors.others(), { name: audience?.myself()?.name, value: cursors.local }]) {
-            if (name !== undefined && isObject(value) && typeof value.name === "string" && this.#shownNames.get(name) !== value.name) {
+            if (
+                name !== undefined &&
+                isObject(value) &&
+                typeof value.name === "string" &&
+                this.#shownNames.get(name) !== value.name
+            ) {
                 this.#shownNames.set(name, value.name);
                 this.#update();
             }
@@ -51,10 +59,14 @@ class ConnectedUsers {
 
     #update(): void {
         const members = this.#watchers > 0 && !this.document.disposed ? this.document.audience?.members() : undefined;
-        setUsers(this, members?.map(({ name }) => [this.#shownNames.get(name) ?? name, name]));
+        setUsers(
+            this,
+            members?.map(({ name }) => [this.#shownNames.get(name) ?? name, name]),
+        );
     }
 }
 
 const users = new WeakMap<object, ConnectedUsers>();
 
-export const usersOf = (document: EditedContainer): ConnectedUsers => getOrAdd(users, document, () => new ConnectedUsers(document));
+export const usersOf = (document: EditedContainer): ConnectedUsers =>
+    getOrAdd(users, document, () => new ConnectedUsers(document));

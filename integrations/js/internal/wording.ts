@@ -8,7 +8,8 @@ export const TEXTS = {
     formInteger: "Enter a whole number.",
     formUngrouped: (example: string) => `Enter a whole number without a separator, such as ${example}.`,
     formNumber: (example: string) => `Enter a number such as ${example}.`,
-    formAmbiguous: (typed: string, one: string, other: string) => `${typed} can mean ${one} or ${other}. Enter one of these.`,
+    formAmbiguous: (typed: string, one: string, other: string) =>
+        `${typed} can mean ${one} or ${other}. Enter one of these.`,
     formDate: (example: string) => `Enter a value such as ${example}.`,
     formBlocked: "This cannot be edited at present.",
     formFailed: "This could not be saved.",
@@ -16,7 +17,8 @@ export const TEXTS = {
     formIncomplete: "Fill in the related fields to save this value.",
     formReturned: "This was not saved:",
     formDismiss: "Dismiss",
-    formMeanings: (typed: string, one: string, other: string) => `${typed} can mean ${one} or ${other}. Enter confirms ${one}.`,
+    formMeanings: (typed: string, one: string, other: string) =>
+        `${typed} can mean ${one} or ${other}. Enter confirms ${one}.`,
     formYear: (year: string) => `Do you mean the year ${year}? Type all four digits, or confirm it with Enter.`,
     formWhichMeaning: (typed: string, one: string, other: string) => `${typed} can mean ${one} or ${other}.`,
     formWhichYear: (year: string) => `Do you mean the year ${year}? If not, type all four digits.`,
@@ -25,7 +27,8 @@ export const TEXTS = {
     formJustChanged: (value: string) => `Just before you typed, this was changed to “${value}”.`,
     formJustEmptied: "Just before you typed, this was emptied.",
     formRowDisplaced: "This row has only just been added or moved here.",
-    formValueDisplaced: (value: string) => `This row has only just been added or moved here. It has the value “${value}”.`,
+    formValueDisplaced: (value: string) =>
+        `This row has only just been added or moved here. It has the value “${value}”.`,
     formOtherInvalid: "This is saved when the marked fields are corrected.",
     formSave: "Save my value",
     formKeep: "Keep my value",
@@ -33,10 +36,12 @@ export const TEXTS = {
     formKeepBoth: "Keep both",
     formConfirm: "Are you sure?",
     formRowRemoved: "This row was removed. What you type here is not saved. Press Escape to go on.",
-    formSendWaiting: "Your latest changes are not saved yet. This will be sent as soon as they are. If you send it now, they may be lost.",
+    formSendWaiting:
+        "Your latest changes are not saved yet. This will be sent as soon as they are. If you send it now, they may be lost.",
     formSendFailed: "One of your changes is not saved, so this has not been sent. Please check your changes.",
     formSendAnyway: "Send anyway",
-    formLeaveWaiting: "Your latest changes are not saved yet. The link will open as soon as they are. If you leave now, they may be lost.",
+    formLeaveWaiting:
+        "Your latest changes are not saved yet. The link will open as soon as they are. If you leave now, they may be lost.",
     formLeaveFailed: "One of your changes is not saved, so the link has not been opened. Please check your changes.",
     formLeaveAnyway: "Leave anyway",
     formCancel: "Cancel",
@@ -70,4 +75,7 @@ export function formProblem(code: Problem["code"], key: Message["key"], ...value
 }
 
 /** Importing `thalweg/elements` sets `translate`, so that forms use its messages. Those who are `waiting` then show their texts again. */
-export const wording: { translate?: (problem: Problem, element: Element | undefined) => string; readonly waiting: Set<() => void> } = { waiting: new Set() };
+export const wording: {
+    translate?: (problem: Problem, element: Element | undefined) => string;
+    readonly waiting: Set<() => void>;
+} = { waiting: new Set() };

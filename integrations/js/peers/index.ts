@@ -6,8 +6,18 @@ import type * as local from "../thalweg-local.js";
 import { dataChannels } from "./webrtc.js";
 
 export {
-    CollaborativeText, Editable, InsecureTokenProvider, List, Session, SignedReplica, SignedText, SigningKey, Table, Tables,
-    TextDocument, TextUndo,
+    CollaborativeText,
+    Editable,
+    InsecureTokenProvider,
+    List,
+    Session,
+    SignedReplica,
+    SignedText,
+    SigningKey,
+    Table,
+    Tables,
+    TextDocument,
+    TextUndo,
 } from "../local-peers.js";
 
 setTextClass(TextDocument);
@@ -24,8 +34,18 @@ Object.assign(TextDocument.prototype, {
     },
 });
 Object.defineProperties(TextDocument.prototype, {
-    events: { configurable: true, get(this: TextDocument) { return DocumentFunctions.textEvents(this); } },
-    length: { configurable: true, get(this: TextDocument) { return DocumentFunctions.textLength(this); } },
+    events: {
+        configurable: true,
+        get(this: TextDocument) {
+            return DocumentFunctions.textEvents(this);
+        },
+    },
+    length: {
+        configurable: true,
+        get(this: TextDocument) {
+            return DocumentFunctions.textLength(this);
+        },
+    },
 });
 
 export type Topology = "mesh" | "star" | "gossip";
@@ -89,7 +109,13 @@ const noFolders = (): Promise<never> => Promise.reject(new Error("the stores of 
 
 async function open<Contents>(kind: string, name: string, options: PeerOptions): Promise<Contents> {
     await clearing;
-    return Peers.open(kind, name, options, noFolders, dataChannels(options?.iceServers ?? [], options?.fetchIceServers));
+    return Peers.open(
+        kind,
+        name,
+        options,
+        noFolders,
+        dataChannels(options?.iceServers ?? [], options?.fetchIceServers),
+    );
 }
 
 /**
@@ -102,7 +128,10 @@ async function open<Contents>(kind: string, name: string, options: PeerOptions):
  * - `failed` reports that a peer was disconnected for invalid data (status 400), or that there is neither a relay nor a neighbor.
  * - The presence of a peer is visible while some path of connections leads to it.
  */
-export function openText(name: string, options: PeerOptions): Promise<Opened<local.Edit> & { readonly text: TextDocument }> {
+export function openText(
+    name: string,
+    options: PeerOptions,
+): Promise<Opened<local.Edit> & { readonly text: TextDocument }> {
     return open("text", name, options);
 }
 
@@ -126,7 +155,9 @@ export function openList<Element = local.JsonValue>(
 export function openSignedText(
     name: string,
     options: SignedPeerOptions,
-): Promise<Opened<local.Edit> & { readonly text: local.SignedText; readonly replica: local.SignedReplica<local.SignedText> }> {
+): Promise<
+    Opened<local.Edit> & { readonly text: local.SignedText; readonly replica: local.SignedReplica<local.SignedText> }
+> {
     return open("signed-text", name, options);
 }
 
@@ -134,7 +165,12 @@ export function openSignedText(
 export function openSignedTables<Rows extends { [Name in keyof Rows]: object } = Record<string, local.Row>>(
     name: string,
     options: SignedPeerOptions,
-): Promise<Opened<local.TableChange> & { readonly tables: local.Tables<Rows>; readonly replica: local.SignedReplica<local.Tables<Rows>> }> {
+): Promise<
+    Opened<local.TableChange> & {
+        readonly tables: local.Tables<Rows>;
+        readonly replica: local.SignedReplica<local.Tables<Rows>>;
+    }
+> {
     return open("signed-tables", name, options);
 }
 
@@ -145,8 +181,9 @@ export function requestPersistentStorage(): Promise<boolean> {
 
 /** Deletes all documents of a store, as in `thalweg/local`. */
 export function clearStore(store: string, options?: { readonly force?: boolean | undefined }): Promise<void> {
-    const cleared = Promise.resolve(clearing)
-        .then(() => typeof indexedDB === "undefined" ? noFolders() : DocumentFunctions.clearStore(store, options));
+    const cleared = Promise.resolve(clearing).then(() =>
+        typeof indexedDB === "undefined" ? noFolders() : DocumentFunctions.clearStore(store, options),
+    );
     clearing = cleared.catch(() => {});
     return cleared;
 }

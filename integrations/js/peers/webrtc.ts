@@ -24,9 +24,12 @@ export function dataChannels(iceServers: Servers, fetchServers?: () => Servers |
     const fetchConfiguration = async (): Promise<void> => {
         let timer: ReturnType<typeof setTimeout> | undefined;
         const late = new Promise<void>((resolve) => (timer = setTimeout(resolve, FETCH_WITHIN)));
-        const fetched = Promise.resolve().then(fetchServers).then((servers) => {
-            configuration = configurationOf(servers as Servers);
-        }).catch((thrown: unknown) => console.warn("fetchIceServers has failed:", thrown));
+        const fetched = Promise.resolve()
+            .then(fetchServers)
+            .then((servers) => {
+                configuration = configurationOf(servers as Servers);
+            })
+            .catch((thrown: unknown) => console.warn("fetchIceServers has failed:", thrown));
         await Promise.race([fetched, late]);
         clearTimeout(timer);
         fetching = undefined;
@@ -59,8 +62,12 @@ function configurationOf(servers: Servers): RTCConfiguration {
     return configuration;
 }
 
-function connect(connection: RTCPeerConnection, renew: (connection: RTCPeerConnection) => Promise<void>, calls: boolean,
-    ...[signal, usable, received, closed]: Listeners): Channel {
+function connect(
+    connection: RTCPeerConnection,
+    renew: (connection: RTCPeerConnection) => Promise<void>,
+    calls: boolean,
+    ...[signal, usable, received, closed]: Listeners
+): Channel {
     const channel = connection.createDataChannel("thalweg", { negotiated: true, id: 0 });
     channel.binaryType = "arraybuffer";
     channel.bufferedAmountLowThreshold = MAX_BUFFERED / 2;
@@ -130,7 +137,9 @@ function connect(connection: RTCPeerConnection, renew: (connection: RTCPeerConne
     channel.addEventListener("bufferedamountlow", flush);
     channel.addEventListener("close", () => closed());
     // A text is passed on as an empty message, which is invalid.
-    channel.addEventListener("message", ({ data }) => received(data instanceof ArrayBuffer ? new Int8Array(data) : new Int8Array()));
+    channel.addEventListener("message", ({ data }) =>
+        received(data instanceof ArrayBuffer ? new Int8Array(data) : new Int8Array()),
+    );
     if (calls) {
         negotiate(describe);
     }
@@ -142,25 +151,26 @@ function connect(connection: RTCPeerConnection, renew: (connection: RTCPeerConne
             flush();
         },
         buffered: () => queued + channel.bufferedAmount,
-        handleSignal: (data) => negotiate(async () => {
-            const { description, candidate } = JSON.parse(data) as {
-                description?: RTCSessionDescriptionInit;
-                candidate?: RTCIceCandidateInit;
-            };
-            if (description === undefined) {
-                // Other candidates may work.
-                await connection.addIceCandidate(candidate).catch(() => {});
-                return;
-            }
-            if (calls && connection.signalingState === "stable") {
-                // The answer to a restart that was repeated.
-                return;
-            }
-            await connection.setRemoteDescription(description);
-            if (!calls) {
-                await describe();
-            }
-        }),
+        handleSignal: (data) =>
+            negotiate(async () => {
+                const { description, candidate } = JSON.parse(data) as {
+                    description?: RTCSessionDescriptionInit;
+                    candidate?: RTCIceCandidateInit;
+                };
+                if (description === undefined) {
+                    // Other candidates may work.
+                    await connection.addIceCandidate(candidate).catch(() => {});
+                    return;
+                }
+                if (calls && connection.signalingState === "stable") {
+                    // The answer to a restart that was repeated.
+                    return;
+                }
+                await connection.setRemoteDescription(description);
+                if (!calls) {
+                    await describe();
+                }
+            }),
         close() {
             queue = [];
             clearTimeout(restarting);

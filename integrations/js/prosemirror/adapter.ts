@@ -21,7 +21,10 @@ function firstBlock(view: EditorView, test: (box: DOMRect) => boolean): number {
 }
 
 /** Makes an editor known to `thalweg-threads` until the returned function is called. The plugin must announce its updates. */
-export function registerAdapter(view: EditorView, own: Pick<EditorAdapter, "source" | "text" | "ids" | "hideInternal">): () => void {
+export function registerAdapter(
+    view: EditorView,
+    own: Pick<EditorAdapter, "source" | "text" | "ids" | "hideInternal">,
+): () => void {
     const inText = (...ends: number[]) => {
         const [from, to] = ends.map((each) => toTextPosition(view.state, each));
         return from === undefined || to === undefined ? undefined : { from, to };
@@ -29,7 +32,11 @@ export function registerAdapter(view: EditorView, own: Pick<EditorAdapter, "sour
     const adapter: EditorAdapter = {
         ...own,
         selection: () => inText(view.state.selection.from, view.state.selection.to),
-        between: (top, bottom) => inText(firstBlock(view, (box) => box.bottom >= top), firstBlock(view, (box) => box.top > bottom)),
+        between: (top, bottom) =>
+            inText(
+                firstBlock(view, (box) => box.bottom >= top),
+                firstBlock(view, (box) => box.top > bottom),
+            ),
         domRange(words) {
             const [from, to] = [words.from, words.to].map((each) => toEditorPosition(view.state, each));
             if (from === undefined || to === undefined) {

@@ -40,7 +40,10 @@ export class KeptCells {
     /* What the running undo or redo has done. */
     #reverting: { readonly remainders: Remainder[]; readonly inserted: Set<string> } | undefined;
 
-    constructor(private readonly binding: Binding, private readonly mirror: () => Mirror) {}
+    constructor(
+        private readonly binding: Binding,
+        private readonly mirror: () => Mirror,
+    ) {}
 
     /** Follows any change of the text. */
     follow(edits: readonly Edit[]): void {
@@ -79,19 +82,29 @@ export class KeptCells {
     #remainder(edits: readonly Edit[], start: number, end: number): Remainder[] {
         const { block, offset } = this.mirror().blockAt(end - 1);
         const cell = cellOf(block?.containers);
-        if (!block?.marker || offset < start || !(cell === "" ? start > 0 && this.#cellAt(start - 1) !== "" : this.#written.has(cell))) {
+        if (
+            !block?.marker ||
+            offset < start ||
+            !(cell === "" ? start > 0 && this.#cellAt(start - 1) !== "" : this.#written.has(cell))
+        ) {
             return [];
         }
         const last = offset + block.length - (block.closed ? 1 : 0);
         const [from, to] = [transformPosition(end, edits, true), transformPosition(last, edits, false)];
-        const hasLostEnd = block.closed && transformPosition(last + 1, edits, false) === transformPosition(last, edits, true);
-        return from < to && (cell !== "" || block.closed && !hasLostEnd) ? [{ cell, marker: { insert: MARKER, attributes: withoutTags(block.marker) }, from, to, hasLostEnd }] : [];
+        const hasLostEnd =
+            block.closed && transformPosition(last + 1, edits, false) === transformPosition(last, edits, true);
+        return from < to && (cell !== "" || (block.closed && !hasLostEnd))
+            ? [{ cell, marker: { insert: MARKER, attributes: withoutTags(block.marker) }, from, to, hasLostEnd }]
+            : [];
     }
 
     /** Undoes a step, or with `again` redoes one. Returns whether that had an effect. */
     revert(again: boolean): boolean {
         const { binding } = this;
-        const { remainders, inserted } = this.#reverting = { remainders: [] as Remainder[], inserted: new Set<string>() };
+        const { remainders, inserted } = (this.#reverting = {
+            remainders: [] as Remainder[],
+            inserted: new Set<string>(),
+        });
         let changed: boolean;
         try {
             changed = again ? binding.redo() : binding.undo();
@@ -100,11 +113,22 @@ export class KeptCells {
         }
         const obsolete = this.#replacements.filter((each) => each.again !== again && inserted.has(each.cell));
         inserted.forEach((cell) => obsolete.some((each) => each.cell === cell) || this.#written.delete(cell));
-        for (const { cell, marker, from, to, hasLostEnd } of remainders.filter((each) => this.#markedCellAt(each.from) !== each.cell).toReversed()) {
-            const edits: Edit[] = [{ retain: from }, marker, { retain: to - from }, ...(hasLostEnd ? [{ insert: BLOCK_END }] : [])];
+        for (const { cell, marker, from, to, hasLostEnd } of remainders
+            .filter((each) => this.#markedCellAt(each.from) !== each.cell)
+            .toReversed()) {
+            const edits: Edit[] = [
+                { retain: from },
+                marker,
+                { retain: to - from },
+                ...(hasLostEnd ? [{ insert: BLOCK_END }] : []),
+            ];
             binding.amend(edits);
             if (cell !== "") {
-                this.#replacements.push({ cell, again, removal: edits.map((edit) => ("insert" in edit ? { delete: 1 } : edit)) });
+                this.#replacements.push({
+                    cell,
+                    again,
+                    removal: edits.map((edit) => ("insert" in edit ? { delete: 1 } : edit)),
+                });
             }
         }
         // The step has brought the original delimiters back.

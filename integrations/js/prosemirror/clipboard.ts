@@ -36,15 +36,25 @@ class Cut {
     #total = 0;
     #used = false;
 
-    constructor(content: Content, private readonly suggester: Suggester) {
+    constructor(
+        content: Content,
+        private readonly suggester: Suggester,
+    ) {
         ({ source: this.source, whole: this.whole, copy: this.copy } = content);
-        const ids = new Set([...new Set(content.source.tagged.values())]
-            .flatMap((attributes) => marksOf(attributes).filter(({ pending }) => pending).map(({ tag }) => tag.id)));
+        const ids = new Set(
+            [...new Set(content.source.tagged.values())].flatMap((attributes) =>
+                marksOf(attributes)
+                    .filter(({ pending }) => pending)
+                    .map(({ tag }) => tag.id),
+            ),
+        );
         const sizes = [...ids].map((id) => [id, suggester.sizeOf(id)] as const);
         // The editor may leave a selected cell or block in place. Its suggestion then does not tell whether the cut is back.
         queueMicrotask(() => (this.#sizes = sizes.filter(([id, size]) => suggester.sizeOf(id) < size)));
         // An editor's undo has its undo manager as the origin. The document's undo and a rejection have none.
-        this.close = suggester.text.on("changed", ({ local, origin }) => this.#follow(local && (origin === undefined || "canUndo" in Object(origin))));
+        this.close = suggester.text.on("changed", ({ local, origin }) =>
+            this.#follow(local && (origin === undefined || "canUndo" in Object(origin))),
+        );
     }
 
     /** Whether a paste or an undo has put its suggestions back, and that has not been undone. */
@@ -73,7 +83,8 @@ class Cut {
 const cuts = new WeakMap<CollaborativeText, Cut>();
 
 const cellOf = ({ line }: Unit) => line.path.findLast(({ node }) => isCell(node.type));
-const isWholeBlock = (first: Unit, last: Unit) => (first.kind === "start" || first.kind === "whole") && (last.kind === "end" || last.kind === "whole");
+const isWholeBlock = (first: Unit, last: Unit) =>
+    (first.kind === "start" || first.kind === "whole") && (last.kind === "end" || last.kind === "whole");
 
 function withoutStruck(doc: Node, selection: Selection, { units, tagged }: Excerpt): Slice {
     const tr = new Transform(doc);
@@ -86,30 +97,55 @@ function withoutStruck(doc: Node, selection: Selection, { units, tagged }: Excer
             const first = units[end]!;
             const node = last.kind === "inline" || last.kind === "whole" ? doc.nodeAt(last.position) : undefined;
             const to = tr.mapping.map(last.position + (!node ? 1 : node.isText ? last.text.length : node.nodeSize), -1);
-            tr[isWholeBlock(first, last) && !cellOf(last) ? "deleteRange" : "delete"](first.position, Math.max(first.position, to));
+            tr[isWholeBlock(first, last) && !cellOf(last) ? "deleteRange" : "delete"](
+                first.position,
+                Math.max(first.position, to),
+            );
         }
     }
     // Mapping would empty a text selection whose end is no longer in a block.
-    const [from, to] = [tr.doc.resolve(tr.mapping.map(selection.from, -1)), tr.doc.resolve(tr.mapping.map(selection.to, -1))];
-    return (selection instanceof TextSelection && !(from.parent.inlineContent && to.parent.inlineContent)
-        ? TextSelection.between(from, to) : selection.map(tr.doc, tr.mapping)).content();
+    const [from, to] = [
+        tr.doc.resolve(tr.mapping.map(selection.from, -1)),
+        tr.doc.resolve(tr.mapping.map(selection.to, -1)),
+    ];
+    return (
+        selection instanceof TextSelection && !(from.parent.inlineContent && to.parent.inlineContent)
+            ? TextSelection.between(from, to)
+            : selection.map(tr.doc, tr.mapping)
+    ).content();
 }
 
 function contentOf(connection: Connection, selection: Selection): Content | undefined {
     const source = connection.excerpt(selection);
     const whole = selection.content();
-    return source && { source, whole, copy: [...source.tagged.values()].some(isStruck) ? withoutStruck(connection.view.state.doc, selection, source) : whole };
+    return (
+        source && {
+            source,
+            whole,
+            copy: [...source.tagged.values()].some(isStruck)
+                ? withoutStruck(connection.view.state.doc, selection, source)
+                : whole,
+        }
+    );
 }
 
 function plainText({ content }: Slice): string {
     // Tiptap's nodes have `toText`.
-    return content.textBetween(0, content.size, "\n\n", (node) =>
-        (node.type.spec.toText as ((props: { node: Node }) => string) | undefined)?.({ node }) ?? node.type.spec.leafText?.(node) ?? "");
+    return content.textBetween(
+        0,
+        content.size,
+        "\n\n",
+        (node) =>
+            (node.type.spec.toText as ((props: { node: Node }) => string) | undefined)?.({ node }) ??
+            node.type.spec.leafText?.(node) ??
+            "",
+    );
 }
 
 /* Pasting changes white space and the blocks at the ends. */
 const withoutSpaces = (text: string) => text.replace(/\s/g, "");
-const signature = ({ content }: Slice) => withoutSpaces(content.textBetween(0, content.size, "", ({ type }) => `<${type.name}>`));
+const signature = ({ content }: Slice) =>
+    withoutSpaces(content.textBetween(0, content.size, "", ({ type }) => `<${type.name}>`));
 
 export function clipboardProps(suggester: Suggester, connection: () => Connection | undefined): EditorProps {
     const { text } = suggester;
@@ -166,7 +202,10 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
         },
         transformPasted(slice, view, plain) {
             const cut = move || plain || view.dragging ? undefined : pendingCut();
-            const isMove = cut !== undefined && signature(slice) === signature(cut.copy) && cut.whole.content.firstChild?.type.schema === view.state.schema;
+            const isMove =
+                cut !== undefined &&
+                signature(slice) === signature(cut.copy) &&
+                cut.whole.content.firstChild?.type.schema === view.state.schema;
             const source = isMove ? cut.source : move;
             connection()?.expectPaste({ source });
             if (source === cuts.get(text)?.source) {
@@ -184,7 +223,10 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
                 if (content) {
                     const moves = !dragCopies(view, event);
                     // A program can let the user drag something else than the selection.
-                    if (moves && dragging.move || [content.whole, content.copy].some((each) => signature(each) === signature(dragging.slice))) {
+                    if (
+                        (moves && dragging.move) ||
+                        [content.whole, content.copy].some((each) => signature(each) === signature(dragging.slice))
+                    ) {
                         move = moves && !suggester.suggesting() ? content.source : undefined;
                         queueMicrotask(() => (move = undefined));
                         if (content.source.tagged.size > 0) {

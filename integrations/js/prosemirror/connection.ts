@@ -1,7 +1,15 @@
 // Keeps one editor view and one text equal.
 
 import type { Node } from "prosemirror-model";
-import { AllSelection, EditorState, Plugin, PluginKey, Selection, TextSelection, type Transaction } from "prosemirror-state";
+import {
+    AllSelection,
+    EditorState,
+    Plugin,
+    PluginKey,
+    Selection,
+    TextSelection,
+    type Transaction,
+} from "prosemirror-state";
 import { Transform, type Step } from "prosemirror-transform";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { Binding, type BindingOptions } from "../internal/binding.js";
@@ -36,7 +44,8 @@ export interface PluginState {
 export const key = new PluginKey<PluginState>("thalweg");
 
 /* Returns the result of a transaction without passing it to the plugins, which start anew. */
-const restarted = ({ plugins }: EditorState, { doc, selection }: Transaction) => EditorState.create({ doc, selection, plugins });
+const restarted = ({ plugins }: EditorState, { doc, selection }: Transaction) =>
+    EditorState.create({ doc, selection, plugins });
 
 const redrawKey = new PluginKey("thalwegRedraw");
 
@@ -66,32 +75,45 @@ export class Connection {
     /* The ids of the cursors that are in the way of an input method. */
     readonly #hidden = new Set<string>();
 
-    constructor(public view: EditorView, options: BindingOptions, private readonly policy: Policy, private readonly suggester: Suggester | undefined) {
-        const whileAttached = <Arguments extends unknown[]>(action: (...args: Arguments) => void) => (...args: Arguments) => {
-            if (this.attached) {
-                action(...args);
-            }
-        };
+    constructor(
+        public view: EditorView,
+        options: BindingOptions,
+        private readonly policy: Policy,
+        private readonly suggester: Suggester | undefined,
+    ) {
+        const whileAttached =
+            <Arguments extends unknown[]>(action: (...args: Arguments) => void) =>
+            (...args: Arguments) => {
+                if (this.attached) {
+                    action(...args);
+                }
+            };
         const dom = () => this.view.dom;
-        this.binding = new Binding(options, {
-            get dom() {
-                return dom();
+        this.binding = new Binding(
+            options,
+            {
+                get dom() {
+                    return dom();
+                },
+                followsDrags: true,
+                policy: suggester ? undefined : policy,
+                changed: (changes) => this.#receive(changes),
+                follow: (edits) => this.#cells.follow(edits),
+                selection: () => {
+                    const { anchor, head } = this.view.state.selection;
+                    return this.#isCurrent()
+                        ? { anchor: this.mirror.toText(anchor), head: this.mirror.toText(head) }
+                        : undefined;
+                },
+                draftRange: () => this.mirror.childAt(this.view.state.selection.head),
+                select: whileAttached((offset) => this.#select(offset)),
+                cursorsChanged: whileAttached(() => this.#showCursors()),
+                // Updating the view evaluates the property "editable".
+                readOnlyChanged: whileAttached(() => this.#dispatch(this.view.state.tr)),
+                focus: whileAttached(() => this.view.focus()),
             },
-            followsDrags: true,
-            policy: suggester ? undefined : policy,
-            changed: (changes) => this.#receive(changes),
-            follow: (edits) => this.#cells.follow(edits),
-            selection: () => {
-                const { anchor, head } = this.view.state.selection;
-                return this.#isCurrent() ? { anchor: this.mirror.toText(anchor), head: this.mirror.toText(head) } : undefined;
-            },
-            draftRange: () => this.mirror.childAt(this.view.state.selection.head),
-            select: whileAttached((offset) => this.#select(offset)),
-            cursorsChanged: whileAttached(() => this.#showCursors()),
-            // Updating the view evaluates the property "editable".
-            readOnlyChanged: whileAttached(() => this.#dispatch(this.view.state.tr)),
-            focus: whileAttached(() => this.view.focus()),
-        }, suggester);
+            suggester,
+        );
         this.#cells = new KeptCells(this.binding, () => this.mirror);
         try {
             this.mirror = this.#read();
@@ -131,9 +153,17 @@ export class Connection {
         }
         const ends = ranges.flatMap(({ $from, $to }) => [$from.pos, $to.pos]).sort((one, other) => one - other);
         const region = mirror.around(mirror.leafAt(ends[0]!), mirror.leafAt(ends.at(-1)!));
-        const units = unitsOf(mirror.vocabulary, storedLines(mirror, region))
-            .filter(({ position }) => ranges.some(({ $from, $to }) => $from.pos <= position && position < $to.pos));
-        return { units, tagged: taggedUnits(region, units, this.binding.text.contents(region.start.offset, region.end.offset) as Span[]) };
+        const units = unitsOf(mirror.vocabulary, storedLines(mirror, region)).filter(({ position }) =>
+            ranges.some(({ $from, $to }) => $from.pos <= position && position < $to.pos),
+        );
+        return {
+            units,
+            tagged: taggedUnits(
+                region,
+                units,
+                this.binding.text.contents(region.start.offset, region.end.offset) as Span[],
+            ),
+        };
     }
 
     /** Undoes a step, or with `again` redoes one. Returns whether that had an effect. */
@@ -255,13 +285,19 @@ export class Connection {
             this.#cells.edited();
         }
         try {
-            const typed = mayBeTyped && steps.length === 1 && !paste?.source ? writeSimple(mirror, steps[0]!, doc) : undefined;
+            const typed =
+                mayBeTyped && steps.length === 1 && !paste?.source ? writeSimple(mirror, steps[0]!, doc) : undefined;
             if (typed) {
                 binding.apply(typed, undoable);
                 return;
             }
-            const contents = (from: number, to: number) => (this.#mirrorsText() ? binding.text.contents(from, to) as Span[] : []);
-            const { edits, revision, exact, moves } = write(mirror, steps, doc, { contents, paste, suggesting: this.suggester?.suggesting() === true });
+            const contents = (from: number, to: number) =>
+                this.#mirrorsText() ? (binding.text.contents(from, to) as Span[]) : [];
+            const { edits, revision, exact, moves } = write(mirror, steps, doc, {
+                contents,
+                paste,
+                suggesting: this.suggester?.suggesting() === true,
+            });
             // The text cannot hold everything, for example a link that runs a script. All editors must show the same.
             const corrected = new Transform(doc);
             if (!exact) {
@@ -344,7 +380,11 @@ export class Connection {
 
     #addChange(tr: Transaction, edits: readonly Edit[]): void {
         const { mirror } = this;
-        const { selection, doc: before, steps: { length: firstStep } } = tr;
+        const {
+            selection,
+            doc: before,
+            steps: { length: firstStep },
+        } = tr;
         this.#cells.receive(edits);
         // Steps do not tell where the text of a changed block has gone, but the edits do.
         const { anchor, head } = selection;
@@ -352,21 +392,37 @@ export class Connection {
             const { block, moved } = mirror.leaves[mirror.leafAt(position).index]!;
             return (block ?? moved) !== undefined;
         };
-        const follow = (position: number, other: number) => transformPosition(mirror.toText(position), edits,
-            position === other ? this.#passing && this.binding.correcting : position < other);
-        const ends = selection instanceof TextSelection && isStored(anchor) && isStored(head) && [follow(anchor, head), follow(head, anchor)];
-        const cell = deletedCellAfter(tr, key.getState(this.view.state)?.deletedCell) ?? emptiedCell(mirror, selection.$from, edits);
+        const follow = (position: number, other: number) =>
+            transformPosition(
+                mirror.toText(position),
+                edits,
+                position === other ? this.#passing && this.binding.correcting : position < other,
+            );
+        const ends = selection instanceof TextSelection &&
+            isStored(anchor) &&
+            isStored(head) && [follow(anchor, head), follow(head, anchor)];
+        const cell =
+            deletedCellAfter(tr, key.getState(this.view.state)?.deletedCell) ??
+            emptiedCell(mirror, selection.$from, edits);
         mirror.receive(edits, tr);
         if (ends) {
             const mapping = tr.mapping.slice(firstStep);
             // Between two cells without delimiters, one position of the text stands for two of the editor.
-            const nearest = (mapped: number, offset: number) => (mirror.leaves[mirror.leafAt(mapped).index]!.block?.placedBy
-                && tr.doc.resolve(mapped).parent.inlineContent && mirror.toText(mapped) === offset ? mapped : mirror.toEditor(offset));
+            const nearest = (mapped: number, offset: number) =>
+                mirror.leaves[mirror.leafAt(mapped).index]!.block?.placedBy &&
+                tr.doc.resolve(mapped).parent.inlineContent &&
+                mirror.toText(mapped) === offset
+                    ? mapped
+                    : mirror.toEditor(offset);
             const [newAnchor, newHead] = [nearest(mapping.map(anchor), ends[0]!), nearest(mapping.map(head), ends[1]!)];
             if (newAnchor !== mapping.map(anchor) || newHead !== mapping.map(head)) {
                 tr.setSelection(TextSelection.between(tr.doc.resolve(newAnchor), tr.doc.resolve(newHead), -1));
             }
-        } else if (selection instanceof AllSelection && Selection.atStart(before).empty && Selection.atStart(before).eq(Selection.atEnd(before))) {
+        } else if (
+            selection instanceof AllSelection &&
+            Selection.atStart(before).empty &&
+            Selection.atStart(before).eq(Selection.atEnd(before))
+        ) {
             // It has looked like a caret, and the next key would replace what has arrived.
             tr.setSelection(Selection.atStart(tr.doc));
         }
@@ -382,8 +438,11 @@ export class Connection {
             const resolved = tr.doc.resolve(position);
             const { content } = selection.$head.parent;
             // Between blocks, the caret stays at the start of the second one if it was there before, or else goes to the end of the first.
-            const stays = selection.empty && selection.head === position + 1 && content.size > 0
-                && content.eq(this.#caretBlock?.content ?? content);
+            const stays =
+                selection.empty &&
+                selection.head === position + 1 &&
+                content.size > 0 &&
+                content.eq(this.#caretBlock?.content ?? content);
             if (resolved.parent.inlineContent || !stays) {
                 tr.setSelection(Selection.near(resolved, -1));
             }
@@ -417,22 +476,38 @@ export class Connection {
     }
 
     #decorations(doc: Node): DecorationSet {
-        const decorations = this.binding.cursors().filter(({ id }) => !this.#hidden.has(id)).flatMap((cursor) => {
-            const [anchor, head] = [cursor.anchor, cursor.head].map((offset) => doc.resolve(this.mirror.toEditor(offset)));
-            const { from, to, head: caret } = TextSelection.between(anchor!, head!);
-            // Without ignoreSelection, ProseMirror takes the selection out of the widget, where Firefox puts it for Home.
-            const widget = Decoration.widget(caret, (view) => caretElement(view, cursor),
-                { cursor: cursor.id, key: JSON.stringify([cursor.id, cursor.name, cursor.color]), side: 1 });
-            const style = `background-color: ${selectionColor(cursor)}`;
-            return from < to ? [widget, Decoration.inline(from, to, { class: "thalweg-selection", style }, { cursor: cursor.id })] : [widget];
-        });
+        const decorations = this.binding
+            .cursors()
+            .filter(({ id }) => !this.#hidden.has(id))
+            .flatMap((cursor) => {
+                const [anchor, head] = [cursor.anchor, cursor.head].map((offset) =>
+                    doc.resolve(this.mirror.toEditor(offset)),
+                );
+                const { from, to, head: caret } = TextSelection.between(anchor!, head!);
+                // Without ignoreSelection, ProseMirror takes the selection out of the widget, where Firefox puts it for Home.
+                const widget = Decoration.widget(caret, (view) => caretElement(view, cursor), {
+                    cursor: cursor.id,
+                    key: JSON.stringify([cursor.id, cursor.name, cursor.color]),
+                    side: 1,
+                });
+                const style = `background-color: ${selectionColor(cursor)}`;
+                return from < to
+                    ? [
+                          widget,
+                          Decoration.inline(from, to, { class: "thalweg-selection", style }, { cursor: cursor.id }),
+                      ]
+                    : [widget];
+            });
         return DecorationSet.create(doc, decorations);
     }
 
     #dispatch(tr: Transaction, dispatch = () => this.view.dispatch(tr)): void {
         const { view, dispatching } = this;
         const { state } = view;
-        tr.setMeta(key, tr.doc === this.mirror.doc ? this.#decorations(tr.doc) : DecorationSet.empty).setMeta("addToHistory", false);
+        tr.setMeta(key, tr.doc === this.mirror.doc ? this.#decorations(tr.doc) : DecorationSet.empty).setMeta(
+            "addToHistory",
+            false,
+        );
         if (state.storedMarks && !view.composing) {
             tr.setStoredMarks(state.storedMarks);
         }

@@ -10,7 +10,9 @@ import type { Line, Unit } from "./units.js";
 
 /** Returns the stored entry of each container of the old version. */
 export function storedEntries(lines: readonly Line[]): Map<Place, Enclosure | undefined> {
-    return new Map(lines.flatMap(({ path, stored }) => path.map((place, depth) => [place, stored!.leaf.entries[depth]] as const)));
+    return new Map(
+        lines.flatMap(({ path, stored }) => path.map((place, depth) => [place, stored!.leaf.entries[depth]] as const)),
+    );
 }
 
 const kindOf = ({ node }: Place) => (isCell(node.type) ? "cell" : node.type);
@@ -22,10 +24,12 @@ export function keptRows(before: readonly Line[], after: readonly Line[], steps:
     const rowsOf = (lines: readonly Line[]) => [...new Set(lines.flatMap(({ path }) => path.filter(isRow)))];
     const rows = new Map(rowsOf(after).map((row) => [row.position, row]));
     const mapping = new Mapping(steps.map((step) => step.getMap()));
-    return new Map(rowsOf(before).flatMap((old) => {
-        const { pos, deleted } = mapping.mapResult(old.position);
-        return !deleted && rows.has(pos) ? [[rows.get(pos)!, old] as const] : [];
-    }));
+    return new Map(
+        rowsOf(before).flatMap((old) => {
+            const { pos, deleted } = mapping.mapResult(old.position);
+            return !deleted && rows.has(pos) ? [[rows.get(pos)!, old] as const] : [];
+        }),
+    );
 }
 
 /**
@@ -35,8 +39,12 @@ export function keptRows(before: readonly Line[], after: readonly Line[], steps:
  * @param newTableId the same for tables, if they get one
  * @param rows the result of {@link keptRows}. Such a row does not inherit from a cell that has moved into it
  */
-export function inheritedEntries(lines: readonly Line[], newId: () => string, newTableId?: () => string,
-    rows?: ReadonlyMap<Place, Place>): Map<Place, Enclosure | undefined> {
+export function inheritedEntries(
+    lines: readonly Line[],
+    newId: () => string,
+    newTableId?: () => string,
+    rows?: ReadonlyMap<Place, Place>,
+): Map<Place, Enclosure | undefined> {
     const entries = new Map<Place, Enclosure | undefined>();
     const parents = new Map<Place, readonly Place[]>();
     const taken = new Set<Place>();
@@ -90,7 +98,10 @@ export function inheritedEntries(lines: readonly Line[], newId: () => string, ne
 }
 
 /** Returns the containers of each of some consecutive blocks, with the ids and unknown attributes of stored entries. */
-export function containersOfLines(lines: readonly Line[], stored: ReadonlyMap<Place, Enclosure | undefined>): Map<Line, Enclosure[]> {
+export function containersOfLines(
+    lines: readonly Line[],
+    stored: ReadonlyMap<Place, Enclosure | undefined>,
+): Map<Line, Enclosure[]> {
     const entries = new Map<Place, Enclosure>();
     const result = new Map<Line, Enclosure[]>();
     let previous: readonly Enclosure[] = [];
@@ -102,13 +113,19 @@ export function containersOfLines(lines: readonly Line[], stored: ReadonlyMap<Pl
             return entry;
         });
         // The block before the first one is unknown, so that one keeps what is stored.
-        const ambiguous = line === lines[0] ? stored.get(line.path[0]!)?.first === true : sharedDepth(previous, containers) > shared;
+        const ambiguous =
+            line === lines[0] ? stored.get(line.path[0]!)?.first === true : sharedDepth(previous, containers) > shared;
         previous = containers;
-        result.set(line, containers.map((entry, depth) => {
-            // An item stays one whatever others insert before it. Lists and quotes belong to a group, and merge.
-            const { group, tableRole } = line.path[depth]!.node.type.spec;
-            return depth === shared && ambiguous || depth >= shared && !group && !tableRole ? { ...entry, first: true } : entry;
-        }));
+        result.set(
+            line,
+            containers.map((entry, depth) => {
+                // An item stays one whatever others insert before it. Lists and quotes belong to a group, and merge.
+                const { group, tableRole } = line.path[depth]!.node.type.spec;
+                return (depth === shared && ambiguous) || (depth >= shared && !group && !tableRole)
+                    ? { ...entry, first: true }
+                    : entry;
+            }),
+        );
     }
     return result;
 }
@@ -118,18 +135,32 @@ export function containersOfLines(lines: readonly Line[], stored: ReadonlyMap<Pl
  *
  * @param before the units of the old version, matched with those of the new one
  */
-export function mergedCells(before: readonly Unit[], after: readonly Line[], entries: ReadonlyMap<Place, Enclosure | undefined>): Map<Line, Attributes> {
+export function mergedCells(
+    before: readonly Unit[],
+    after: readonly Line[],
+    entries: ReadonlyMap<Place, Enclosure | undefined>,
+): Map<Line, Attributes> {
     const merged = new Map<Line, Attributes>();
-    const tall = new Map(after.flatMap(({ path }) => path.flatMap((cell, depth) =>
-        (isCell(cell.node.type) && rowspan(cell.node) > 1 ? [[cell, { table: path[depth - 2], row: path[depth - 1]! }] as const] : []))));
-    const shape = ({ node }: Place) => `${node.childCount} ${node.firstChild?.content.content.reduce((sum, cell) => sum + colspan(cell), 0)}`;
+    const tall = new Map(
+        after.flatMap(({ path }) =>
+            path.flatMap((cell, depth) =>
+                isCell(cell.node.type) && rowspan(cell.node) > 1
+                    ? [[cell, { table: path[depth - 2], row: path[depth - 1]! }] as const]
+                    : [],
+            ),
+        ),
+    );
+    const shape = ({ node }: Place) =>
+        `${node.childCount} ${node.firstChild?.content.content.reduce((sum, cell) => sum + colspan(cell), 0)}`;
     const slots = new Map<Place, ReturnType<typeof slotsOf>>();
     const slotOf = (table: Place, cell: Place) => {
         slots.set(table, slots.get(table) ?? slotsOf(table.node, table.position));
         return slots.get(table)!.get(cell.position)!;
     };
     let kept: Line | undefined;
-    for (const { line, match } of tall.size > 0 ? before.filter(({ kind }) => kind === "start" || kind === "whole") : []) {
+    for (const { line, match } of tall.size > 0
+        ? before.filter(({ kind }) => kind === "start" || kind === "whole")
+        : []) {
         const depth = line.path.findLastIndex(({ node }) => isCell(node.type));
         const [old, table] = [line.path[depth - 2], kept?.path[depth - 2]];
         if (match) {
@@ -139,7 +170,15 @@ export function mergedCells(before: readonly Unit[], after: readonly Line[], ent
             for (const [cell, { table: parent, row }] of tall) {
                 const slot = parent === table && !kept!.path.includes(cell) ? slotOf(table, cell) : undefined;
                 const [rowId, column] = [entries.get(row)?.id, entries.get(cell)?.id];
-                if (slot && rowId && column && y > slot.y && y < slot.y + rowspan(cell.node) && x >= slot.x && x < slot.x + colspan(cell.node)) {
+                if (
+                    slot &&
+                    rowId &&
+                    column &&
+                    y > slot.y &&
+                    y < slot.y + rowspan(cell.node) &&
+                    x >= slot.x &&
+                    x < slot.x + colspan(cell.node)
+                ) {
                     merged.set(kept!, { row: rowId, column });
                 }
             }
@@ -149,9 +188,15 @@ export function mergedCells(before: readonly Unit[], after: readonly Line[], ent
 }
 
 function entryOf({ node }: Place, stored: Enclosure | undefined): Enclosure {
-    const unknown = Object.entries(stored?.attrs ?? {}).filter(([name]) => !Object.hasOwn(node.type.spec.attrs ?? {}, name));
+    const unknown = Object.entries(stored?.attrs ?? {}).filter(
+        ([name]) => !Object.hasOwn(node.type.spec.attrs ?? {}, name),
+    );
     const attrs = { ...Object.fromEntries(unknown), ...writeAttrs(node) };
-    return { type: storedName(node.type), ...(stored?.id !== undefined && { id: stored.id }), ...(Object.keys(attrs).length > 0 && { attrs }) };
+    return {
+        type: storedName(node.type),
+        ...(stored?.id !== undefined && { id: stored.id }),
+        ...(Object.keys(attrs).length > 0 && { attrs }),
+    };
 }
 
 /**
@@ -159,7 +204,12 @@ function entryOf({ node }: Place, stored: Enclosure | undefined): Enclosure {
  *
  * @param own whether they are for that block itself, and not for a new one after it
  */
-export function withUnknown(vocabulary: Vocabulary, containers: readonly Enclosure[], stored: readonly Enclosure[], own: boolean): Enclosure[] {
+export function withUnknown(
+    vocabulary: Vocabulary,
+    containers: readonly Enclosure[],
+    stored: readonly Enclosure[],
+    own: boolean,
+): Enclosure[] {
     const result: Enclosure[] = [];
     let depth = 0;
     for (const entry of own ? stored : continued(stored)) {

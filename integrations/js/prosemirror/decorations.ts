@@ -10,7 +10,14 @@ import { DecorationSet, type Decoration } from "prosemirror-view";
 export function withoutDecorations(set: DecorationSet, doc: Node, removed: readonly Decoration[]): DecorationSet {
     const specs = new Set<unknown>(removed.map(({ spec }) => spec as unknown));
     const rest = set.remove([...removed]);
-    const [from, to] = removed.reduce(([start, end], each) => [Math.min(start, each.from), Math.max(end, each.to)], [Infinity, 0]);
-    return rest.find(from, to, (spec) => specs.has(spec)).length === 0 ? rest
-        : DecorationSet.create(doc, rest.find(undefined, undefined, (spec) => !specs.has(spec)));
+    const [from, to] = removed.reduce(
+        ([start, end], each) => [Math.min(start, each.from), Math.max(end, each.to)],
+        [Infinity, 0],
+    );
+    return rest.find(from, to, (spec) => specs.has(spec)).length === 0
+        ? rest
+        : DecorationSet.create(
+              doc,
+              rest.find(undefined, undefined, (spec) => !specs.has(spec)),
+          );
 }

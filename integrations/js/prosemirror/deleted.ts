@@ -26,7 +26,10 @@ export const DELETED_CELL = "thalwegDeletedCell";
 /** Returns the deleted cell of the caret after a transaction. */
 export function deletedCellAfter(tr: Transaction, before: DeletedCell | undefined): DeletedCell | undefined {
     const cell = tr.getMeta(DELETED_CELL) as DeletedCell | null | undefined;
-    return cell ?? (cell === null || tr.docChanged || tr.selectionSet && !tr.getMeta("appendedTransaction") ? undefined : before);
+    return (
+        cell ??
+        (cell === null || tr.docChanged || (tr.selectionSet && !tr.getMeta("appendedTransaction")) ? undefined : before)
+    );
 }
 
 /** Returns the cell around a position, unless something of its block outlives edits that the mirror does not have yet. */
@@ -41,16 +44,26 @@ export function emptiedCell(mirror: Mirror, position: ResolvedPos, edits: readon
     const at = mirror.leafAt(position.pos);
     const { block, offset } = mirror.blockOf(at);
     const deletions = edits.filter((edit) => !("insert" in edit));
-    if (block && transformPosition(offset, deletions, false) < transformPosition(offset + block.length, deletions, false)) {
+    if (
+        block &&
+        transformPosition(offset, deletions, false) < transformPosition(offset + block.length, deletions, false)
+    ) {
         return undefined;
     }
-    const containers = continued(mirror.leaves[at.index]!.entries.slice(0, depth).map((entry, i) =>
-        ({ ...entry, type: storedName(position.node(i + 1).type), ...(i === depth - 1 && { attrs: NO_ATTRIBUTES }) })));
+    const containers = continued(
+        mirror.leaves[at.index]!.entries.slice(0, depth).map((entry, i) => ({
+            ...entry,
+            type: storedName(position.node(i + 1).type),
+            ...(i === depth - 1 && { attrs: NO_ATTRIBUTES }),
+        })),
+    );
     return containers.at(-2)?.id === undefined ? undefined : { containers, offset };
 }
 
-const isInRow = ({ entries }: Leaf, { containers }: DeletedCell) => entries[containers.length - 2]?.id === containers.at(-2)!.id;
-const isInColumn = ({ entries }: Leaf, { containers }: DeletedCell) => entries[containers.length - 1]?.id === containers.at(-1)!.id;
+const isInRow = ({ entries }: Leaf, { containers }: DeletedCell) =>
+    entries[containers.length - 2]?.id === containers.at(-2)!.id;
+const isInColumn = ({ entries }: Leaf, { containers }: DeletedCell) =>
+    entries[containers.length - 1]?.id === containers.at(-1)!.id;
 const isIn = (leaf: Leaf, cell: DeletedCell) => isInRow(leaf, cell) && isInColumn(leaf, cell);
 
 /* Returns the end of the cell that is shown in the same row and column. It can be an empty, a restored or a merged one. */
@@ -59,16 +72,19 @@ function endOfSuccessor(mirror: Mirror, cell: DeletedCell): number | undefined {
     const lines = storedLines(mirror, mirror.aroundText(cell.offset, 0));
     const inRow = lines.find(({ stored }) => isInRow(stored!.leaf, cell));
     const table = inRow?.path[depth - 2];
-    const inColumn = table && lines.find(({ stored, path }) => path[depth - 2] === table && isInColumn(stored!.leaf, cell));
+    const inColumn =
+        table && lines.find(({ stored, path }) => path[depth - 2] === table && isInColumn(stored!.leaf, cell));
     if (!inColumn) {
         return undefined;
     }
     const slots = slotsOf(table.node, table.position);
     const [{ x }, { y }] = [slots.get(inColumn.path[depth]!.position)!, slots.get(inRow.path[depth]!.position)!];
-    const found = lines.flatMap(({ path }) => path[depth] ?? []).find(({ node, position }) => {
-        const slot = slots.get(position);
-        return slot && slot.x <= x && x < slot.x + colspan(node) && slot.y <= y && y < slot.y + rowspan(node);
-    });
+    const found = lines
+        .flatMap(({ path }) => path[depth] ?? [])
+        .find(({ node, position }) => {
+            const slot = slots.get(position);
+            return slot && slot.x <= x && x < slot.x + colspan(node) && slot.y <= y && y < slot.y + rowspan(node);
+        });
     return found && found.position + found.node.nodeSize - 1;
 }
 
@@ -76,13 +92,16 @@ function endOfSuccessor(mirror: Mirror, cell: DeletedCell): number | undefined {
 export function followCell(mirror: Mirror, tr: Transaction, before: DeletedCell, edits: readonly Edit[]): void {
     const offset = transformPosition(before.offset, edits, false);
     // A first row stays below the blocks that are inserted above its table.
-    const isFirst = offset === 0 || mirror.blockAt(offset - 1).block?.containers[before.containers.length - 2]?.type !== "tableRow";
+    const isFirst =
+        offset === 0 || mirror.blockAt(offset - 1).block?.containers[before.containers.length - 2]?.type !== "tableRow";
     const cell = { ...before, offset: transformPosition(before.offset, edits, isFirst) };
     if (isIn(mirror.leaves[mirror.leafAt(tr.selection.from).index]!, cell)) {
         tr.setMeta(DELETED_CELL, null);
     } else {
         const end = endOfSuccessor(mirror, cell);
-        tr.setSelection(end === undefined ? Selection.near(tr.selection.$from) : Selection.near(tr.doc.resolve(end), -1));
+        tr.setSelection(
+            end === undefined ? Selection.near(tr.selection.$from) : Selection.near(tr.doc.resolve(end), -1),
+        );
         tr.setMeta(DELETED_CELL, end === undefined ? cell : null);
     }
 }
@@ -93,8 +112,15 @@ export function followCell(mirror: Mirror, tr: Transaction, before: DeletedCell,
  */
 export function replaceCell(mirror: Mirror, tr: Transaction, cell: DeletedCell): Transaction {
     const { block, offset } = mirror.blockAt(cell.offset);
-    const { start, leaves } = mirror.preview(mirror.aroundText(cell.offset, 0), offset < cell.offset ? offset + (block?.length ?? 0) : offset,
-        [{ insert: MARKER, attributes: blockMarker("paragraph", NO_ATTRIBUTES, cell.containers) }, { insert: BLOCK_END }], tr);
+    const { start, leaves } = mirror.preview(
+        mirror.aroundText(cell.offset, 0),
+        offset < cell.offset ? offset + (block?.length ?? 0) : offset,
+        [
+            { insert: MARKER, attributes: blockMarker("paragraph", NO_ATTRIBUTES, cell.containers) },
+            { insert: BLOCK_END },
+        ],
+        tr,
+    );
     let { position } = start;
     for (const leaf of leaves) {
         if (isIn(leaf, cell)) {
@@ -106,16 +132,26 @@ export function replaceCell(mirror: Mirror, tr: Transaction, cell: DeletedCell):
 }
 
 /** Returns a transaction that moves what a command has inserted at the hidden caret, such as a mention, into a new cell. */
-export function redirected(mirror: Mirror, transactions: readonly Transaction[], before: EditorState, after: EditorState,
-    cell: DeletedCell): Transaction | undefined {
+export function redirected(
+    mirror: Mirror,
+    transactions: readonly Transaction[],
+    before: EditorState,
+    after: EditorState,
+    cell: DeletedCell,
+): Transaction | undefined {
     const [step, ...others] = transactions.flatMap(({ steps }) => steps);
     const { from, to } = before.selection;
-    return step instanceof ReplaceStep && others.length === 0 && step.from === from && step.to === to && step.slice.content.firstChild?.isInline
-        ? replaceCell(mirror, after.tr.step(step.invert(before.doc)), cell).replaceSelection(step.slice) : undefined;
+    return step instanceof ReplaceStep &&
+        others.length === 0 &&
+        step.from === from &&
+        step.to === to &&
+        step.slice.content.firstChild?.isInline
+        ? replaceCell(mirror, after.tr.step(step.invert(before.doc)), cell).replaceSelection(step.slice)
+        : undefined;
 }
 
 /** Returns whether a key inserts at the caret, or leads from there to another cell. */
 export const actsAtCaret = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
-    key === "Enter" || !ctrlKey && !metaKey && !altKey && /^(?:Tab|.)$/u.test(key);
+    key === "Enter" || (!ctrlKey && !metaKey && !altKey && /^(?:Tab|.)$/u.test(key));
 
 export const movesCaret = ({ key }: KeyboardEvent): boolean => /^(?:Arrow|Home$|End$)/.test(key);

@@ -17,7 +17,8 @@ export interface Drag {
 }
 
 /** Returns what the user drags, if that is not simply the selection. */
-export const draggedNode = (view: EditorView): Selection | undefined => (view.dragging as { node?: Selection } | null)?.node;
+export const draggedNode = (view: EditorView): Selection | undefined =>
+    (view.dragging as { node?: Selection } | null)?.node;
 
 export function dragCopies(view: EditorView, event: DragEvent): boolean {
     let copies: boolean | undefined;
@@ -26,17 +27,26 @@ export function dragCopies(view: EditorView, event: DragEvent): boolean {
 }
 
 /** Returns the present drag after a change of the document. ProseMirror itself loses a dragged node whose content changes. */
-export function followDrag(last: Drag | undefined, view: EditorView | undefined, tr: Transaction, before: EditorState): Drag | undefined {
+export function followDrag(
+    last: Drag | undefined,
+    view: EditorView | undefined,
+    tr: Transaction,
+    before: EditorState,
+): Drag | undefined {
     const slice = view?.dragging?.slice;
     if (!slice) {
         return undefined;
     }
     const source = draggedNode(view) ?? before.selection;
     const isNode = source instanceof NodeSelection;
-    const drag = last?.slice === slice ? last : { slice, original: source.content(), isNode, node: isNode ? source : undefined };
+    const drag =
+        last?.slice === slice ? last : { slice, original: source.content(), isNode, node: isNode ? source : undefined };
     const start = drag.node && tr.mapping.mapResult(drag.node.from);
     // Changing the type or the attributes of a node replaces its start.
-    const remains = start && tr.mapping.map(drag.node!.to, -1) > start.pos && tr.doc.nodeAt(start.pos)?.isBlock === drag.node!.node.isBlock;
+    const remains =
+        start &&
+        tr.mapping.map(drag.node!.to, -1) > start.pos &&
+        tr.doc.nodeAt(start.pos)?.isBlock === drag.node!.node.isBlock;
     return { ...drag, node: remains ? NodeSelection.create(tr.doc, start.pos) : undefined };
 }
 
@@ -48,7 +58,13 @@ export function followDrag(last: Drag | undefined, view: EditorView | undefined,
 export function prepareDrop(drag: Drag | undefined, view: EditorView, event: DragEvent): boolean {
     const { dragging } = view;
     // A program can let the user drag something else than the selection.
-    if (!drag || drag.slice !== dragging?.slice || drag.original.size === 0 || dragCopies(view, event) || !dragging.move && !drag.slice.eq(drag.original)) {
+    if (
+        !drag ||
+        drag.slice !== dragging?.slice ||
+        drag.original.size === 0 ||
+        dragCopies(view, event) ||
+        (!dragging.move && !drag.slice.eq(drag.original))
+    ) {
         return false;
     }
     const source = drag.isNode ? drag.node : view.state.selection;

@@ -20,17 +20,29 @@ function assignmentOf(step: Step, before: Node, after: Node): Assignment | undef
     if (step instanceof AttrStep) {
         return { position: step.pos, names: [step.attr] };
     }
-    if (!(step instanceof ReplaceAroundStep || step instanceof ReplaceStep) || before.content.size !== after.content.size) {
+    if (
+        !(step instanceof ReplaceAroundStep || step instanceof ReplaceStep) ||
+        before.content.size !== after.content.size
+    ) {
         return undefined;
     }
     const [old, node] = [before.nodeAt(step.from), after.nodeAt(step.from)];
-    return old && !old.isText && step.to === step.from + old.nodeSize && node?.hasMarkup(old.type, node.attrs, old.marks) && old.content.eq(node.content)
-        ? { position: step.from, names: differing(old.attrs, node.attrs) } : undefined;
+    return old &&
+        !old.isText &&
+        step.to === step.from + old.nodeSize &&
+        node?.hasMarkup(old.type, node.attrs, old.marks) &&
+        old.content.eq(node.content)
+        ? { position: step.from, names: differing(old.attrs, node.attrs) }
+        : undefined;
 }
 
 /* Such a step replaces both ends of a node, which is still the same block. */
-const changesMarkup = (step: Step) => step instanceof ReplaceAroundStep && step.gapFrom === step.from + 1 && step.gapTo === step.to - 1
-    && step.insert === 1 && step.slice.size === 2;
+const changesMarkup = (step: Step) =>
+    step instanceof ReplaceAroundStep &&
+    step.gapFrom === step.from + 1 &&
+    step.gapTo === step.to - 1 &&
+    step.insert === 1 &&
+    step.slice.size === 2;
 
 /* Returns nothing unless a transaction only assigns ids. */
 function assignedIds(tr: Transaction, ids: readonly string[]): Assignment[] {
@@ -70,10 +82,15 @@ function affectsSuggestions(assignments: readonly Assignment[], state: EditorSta
         // A cell can be stored after those that follow it.
         const from = mirror.toText(pos);
         const to = [0, 1, 2].map((back) => mirror.toText(pos + old.nodeSize - back)).find((end) => end >= from) ?? from;
-        const stored = own.hasText ? binding.text.contents(from, to) as Span[] : [];
+        const stored = own.hasText ? (binding.text.contents(from, to) as Span[]) : [];
         // The id of a list is stored in the attribute $in of its blocks, and writing that directly ends its suggested change.
-        return suggesting ? !isEdited || !markOfKind(stored[0]?.attributes, "insertion")
-            : !old.isTextblock && !old.isLeaf && stored.some(({ attributes = {} }) => pendingFormats(attributes).some(({ changed }) => changed === "$in"));
+        return suggesting
+            ? !isEdited || !markOfKind(stored[0]?.attributes, "insertion")
+            : !old.isTextblock &&
+                  !old.isLeaf &&
+                  stored.some(({ attributes = {} }) =>
+                      pendingFormats(attributes).some(({ changed }) => changed === "$in"),
+                  );
     });
 }
 
@@ -85,6 +102,7 @@ function affectsSuggestions(assignments: readonly Assignment[], state: EditorSta
  */
 export function withoutSuggestedIds(ids: readonly string[], suggestions: { readonly suggesting: boolean }): Plugin {
     return new Plugin({
-        filterTransaction: (tr, state) => tr.getMeta(key) !== undefined || !affectsSuggestions(assignedIds(tr, ids), state, suggestions.suggesting),
+        filterTransaction: (tr, state) =>
+            tr.getMeta(key) !== undefined || !affectsSuggestions(assignedIds(tr, ids), state, suggestions.suggesting),
     });
 }

@@ -3,7 +3,13 @@
 import type { Node, Schema } from "prosemirror-model";
 import { Plugin, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { DecorationSet, type EditorView } from "prosemirror-view";
-import { collaborativeText, initializeText, readOnlyCheck, type BindingOptions, type Text } from "../internal/binding.js";
+import {
+    collaborativeText,
+    initializeText,
+    readOnlyCheck,
+    type BindingOptions,
+    type Text,
+} from "../internal/binding.js";
 import { Policy, type ContentOptions } from "../internal/safe.js";
 import { suggesters } from "../internal/suggested.js";
 import { uploadsOf } from "../internal/uploads.js";
@@ -56,20 +62,35 @@ export interface CollaborationOptions extends BindingOptions {
  */
 export function collaboration(options: CollaborationOptions): Plugin {
     const suggester = options.suggestions && suggesters.get(options.suggestions);
-    if (options.suggestions !== undefined && (suggester?.text !== collaborativeText(options.text) || (options.part ?? suggester.part) !== suggester.part)) {
-        throw Object.assign(new TypeError("suggestions must be an instance of Suggestions for the same text and part"), { code: "argument" });
+    if (
+        options.suggestions !== undefined &&
+        (suggester?.text !== collaborativeText(options.text) || (options.part ?? suggester.part) !== suggester.part)
+    ) {
+        throw Object.assign(
+            new TypeError("suggestions must be an instance of Suggestions for the same text and part"),
+            { code: "argument" },
+        );
     }
     const isReadOnly = readOnlyCheck(options, suggester);
     const policy = new Policy(options);
     let connection: Connection | undefined;
-    const props = suggester && { ...clipboardProps(suggester, () => connection), ...inputProps(suggester, () => connection) };
+    const props = suggester && {
+        ...clipboardProps(suggester, () => connection),
+        ...inputProps(suggester, () => connection),
+    };
     const composition = compositionHandlers(() => connection);
     return new Plugin<PluginState>({
         key,
         // For images/unseen.ts.
         thalwegOptions: options,
         state: {
-            init: () => ({ base: undefined, steps: [], undoable: true, cursors: DecorationSet.empty, connection: () => connection }),
+            init: () => ({
+                base: undefined,
+                steps: [],
+                undoable: true,
+                cursors: DecorationSet.empty,
+                connection: () => connection,
+            }),
             apply(tr, value, before) {
                 const cursors = tr.getMeta(key) as DecorationSet | undefined;
                 const drag = tr.docChanged ? followDrag(value.drag, connection?.view, tr, before) : value.drag;
@@ -80,7 +101,8 @@ export function collaboration(options: CollaborationOptions): Plugin {
                 if (!tr.docChanged) {
                     return deletedCell === value.deletedCell ? value : { ...value, deletedCell };
                 }
-                const { base, steps, undoable } = before.doc === connection?.mirror.doc ? { base: before.doc, steps: [], undoable: true } : value;
+                const { base, steps, undoable } =
+                    before.doc === connection?.mirror.doc ? { base: before.doc, steps: [], undoable: true } : value;
                 return {
                     base,
                     steps: [...steps, ...tr.steps],
@@ -96,23 +118,35 @@ export function collaboration(options: CollaborationOptions): Plugin {
                 return true;
             }
             // If plugins repaired the edits of others, each client would write the same repair.
-            const isRepair = connection?.dispatching && state !== connection.view.state && state.doc === connection.mirror.doc;
-            return !isRepair && !isReadOnly() && !connection?.outdated && !(suggester && connection && isUnwanted(tr, state, connection, suggester));
+            const isRepair =
+                connection?.dispatching && state !== connection.view.state && state.doc === connection.mirror.doc;
+            return (
+                !isRepair &&
+                !isReadOnly() &&
+                !connection?.outdated &&
+                !(suggester && connection && isUnwanted(tr, state, connection, suggester))
+            );
         },
         appendTransaction(transactions, before, after) {
             const cell = key.getState(before)?.deletedCell;
-            return cell && connection?.mirror.doc === before.doc ? redirected(connection.mirror, transactions, before, after, cell) : undefined;
+            return cell && connection?.mirror.doc === before.doc
+                ? redirected(connection.mirror, transactions, before, after, cell)
+                : undefined;
         },
         props: {
             ...props,
             editable: () => !isReadOnly(),
-            attributes: (state): Record<string, string> => (key.getState(state)?.deletedCell ? { style: "caret-color: transparent" } : {}),
+            attributes: (state): Record<string, string> =>
+                key.getState(state)?.deletedCell ? { style: "caret-color: transparent" } : {},
             decorations: (state) => key.getState(state)?.cursors,
             handleDOMEvents: {
                 ...props?.handleDOMEvents,
                 ...composition,
                 keydown(view, event) {
-                    if ((event.key === "Backspace" || event.key === "Delete") && key.getState(view.state)?.deletedCell) {
+                    if (
+                        (event.key === "Backspace" || event.key === "Delete") &&
+                        key.getState(view.state)?.deletedCell
+                    ) {
                         event.preventDefault();
                     } else if (actsAtCaret(event) || startsComposition(view, event)) {
                         prepareInput(view);
@@ -128,10 +162,14 @@ export function collaboration(options: CollaborationOptions): Plugin {
                 paste: prepareInput,
                 mousedown: showCaret,
                 drop(view, event) {
-                    return prepareDrop(key.getState(view.state)?.drag, view, event) || props?.handleDOMEvents?.drop?.call(this, view, event);
+                    return (
+                        prepareDrop(key.getState(view.state)?.drag, view, event) ||
+                        props?.handleDOMEvents?.drop?.call(this, view, event)
+                    );
                 },
                 beforeinput(view, event) {
-                    const command = event.inputType === "historyUndo" ? undo : event.inputType === "historyRedo" ? redo : undefined;
+                    const command =
+                        event.inputType === "historyUndo" ? undo : event.inputType === "historyRedo" ? redo : undefined;
                     if (command) {
                         event.preventDefault();
                         command(view.state, view.dispatch);
@@ -147,7 +185,10 @@ export function collaboration(options: CollaborationOptions): Plugin {
                 connection.moveTo(view, false);
             }
             if (connection?.attached && connection.view !== view) {
-                throw Object.assign(new Error("another editor uses this plugin: call collaboration() for each editor"), { code: "state" });
+                throw Object.assign(
+                    new Error("another editor uses this plugin: call collaboration() for each editor"),
+                    { code: "state" },
+                );
             }
             if (connection?.view !== view) {
                 connection?.binding.destroy();
@@ -200,7 +241,7 @@ function showCaret(view: EditorView): void {
 function typeAcrossBlocks(view: EditorView, event: InputEvent): boolean {
     const { $from, $to } = view.state.selection;
     const text = event.inputType === "insertText" && event.cancelable && !view.composing ? event.data : null;
-    if (!text || /[\r\n]/.test(text) || $from.sameParent($to) && $from.parent.inlineContent) {
+    if (!text || /[\r\n]/.test(text) || ($from.sameParent($to) && $from.parent.inlineContent)) {
         return false;
     }
     event.preventDefault();
@@ -222,7 +263,10 @@ function typeAcrossBlocks(view: EditorView, event: InputEvent): boolean {
  */
 export const undo: Command = (state, dispatch) => {
     const connection = key.getState(state)?.connection();
-    return connection !== undefined && (uploadsOf(state)?.undo(!dispatch) || (dispatch ? connection.revert(false) : connection.binding.canUndo));
+    return (
+        connection !== undefined &&
+        (uploadsOf(state)?.undo(!dispatch) || (dispatch ? connection.revert(false) : connection.binding.canUndo))
+    );
 };
 
 /** Redoes the step that was undone last. */
@@ -239,12 +283,16 @@ export function isRemote(tr: Transaction): boolean {
 /* Returns the mirror of an editor, if both show the present text. */
 function mirrorOf(state: EditorState): Mirror | undefined {
     const { mirror, binding } = key.getState(state)?.connection() ?? {};
-    return binding && mirror?.doc === state.doc && !binding.delaying && mirror.length === binding.text.length ? mirror : undefined;
+    return binding && mirror?.doc === state.doc && !binding.delaying && mirror.length === binding.text.length
+        ? mirror
+        : undefined;
 }
 
 function requirePosition(position: number, length: number): number {
     if (!Number.isInteger(position) || position < 0 || position > length) {
-        throw Object.assign(new RangeError(`position must be an integer from 0 to ${length}, was ${position}`), { code: "argument" });
+        throw Object.assign(new RangeError(`position must be an integer from 0 to ${length}, was ${position}`), {
+            code: "argument",
+        });
     }
     return position;
 }
@@ -271,10 +319,20 @@ export function toEditorPosition(state: EditorState, position: number): number |
  * @param options with `accepted`, the document is as if all were accepted. Otherwise, with `withSuggestions`, it has both the
  *     suggested and the struck content, as in an editor
  */
-export function readDocument(text: Text, schema: Schema,
-    options?: ContentOptions & { readonly withSuggestions?: boolean | undefined; readonly accepted?: boolean | undefined }): Node {
+export function readDocument(
+    text: Text,
+    schema: Schema,
+    options?: ContentOptions & {
+        readonly withSuggestions?: boolean | undefined;
+        readonly accepted?: boolean | undefined;
+    },
+): Node {
     const contents = collaborativeText(text).contents();
-    return new Mirror(schema, options?.accepted ? acceptedOf(contents) : options?.withSuggestions ? contents : baseOf(contents), new Policy(options)).doc;
+    return new Mirror(
+        schema,
+        options?.accepted ? acceptedOf(contents) : options?.withSuggestions ? contents : baseOf(contents),
+        new Policy(options),
+    ).doc;
 }
 
 /**
@@ -285,6 +343,10 @@ export function readDocument(text: Text, schema: Schema,
  *
  * @returns whether the text has changed
  */
-export function setInitialContent(text: { collaborative(): CollaborativeText }, doc: Node, options?: ContentOptions): boolean {
+export function setInitialContent(
+    text: { collaborative(): CollaborativeText },
+    doc: Node,
+    options?: ContentOptions,
+): boolean {
     return initializeText(text, contentsOf(new Vocabulary(doc.type.schema, new Policy(options)), doc));
 }

@@ -14,16 +14,28 @@ import type { Unit } from "./units.js";
  *
  * @param indexes those of the characters in `content`
  */
-export function withLinkAt(vocabulary: Vocabulary, attributes: Attributes, content: readonly Span[], indexes: readonly number[]): Attributes {
+export function withLinkAt(
+    vocabulary: Vocabulary,
+    attributes: Attributes,
+    content: readonly Span[],
+    indexes: readonly number[],
+): Attributes {
     const shown = attributes.link && vocabulary.readMark("link", attributes.link);
-    const link = shown && indexes.map((index) => combined(spanAt(content, index)?.attributes ?? {}).link)
-        .find((stored) => stored && vocabulary.readMark("link", stored)?.eq(shown));
+    const link =
+        shown &&
+        indexes
+            .map((index) => combined(spanAt(content, index)?.attributes ?? {}).link)
+            .find((stored) => stored && vocabulary.readMark("link", stored)?.eq(shown));
     return link ? { ...attributes, link } : attributes;
 }
 
 /** Returns, for each unit that has joined a link, an old unit of that link: the nearest one, or else one that was deleted. */
 export function linkModels(before: readonly Unit[], after: readonly Unit[]): Map<Unit, Unit> {
-    const deleted = new Map(before.filter(({ attributes, match }) => attributes.link && !match).map((old) => [JSON.stringify(old.attributes.link), old]));
+    const deleted = new Map(
+        before
+            .filter(({ attributes, match }) => attributes.link && !match)
+            .map((old) => [JSON.stringify(old.attributes.link), old]),
+    );
     const keepsLink = ({ attributes, match }: Unit) => sameJson(attributes.link, match?.attributes.link);
     const models = new Map<Unit, Unit>();
     for (let from = 0, to = 1; from < after.length; from = to++) {

@@ -93,7 +93,12 @@ export class Mirror {
 
     constructor(schema: Schema, contents: readonly Edit[], policy: Policy) {
         this.vocabulary = new Vocabulary(schema, policy);
-        const { nodes, leaves } = readNodes(this.vocabulary, inOwnCells(readBlocks(contents)), schema.topNodeType.contentMatch, true);
+        const { nodes, leaves } = readNodes(
+            this.vocabulary,
+            inOwnCells(readBlocks(contents)),
+            schema.topNodeType.contentMatch,
+            true,
+        );
         this.doc = schema.topNodeType.create(null, nodes);
         this.leaves = leaves;
         this.length = leaves.reduce((sum, leaf) => sum + lengthOf(leaf), 0);
@@ -126,14 +131,16 @@ export class Mirror {
             offset += lengthOf(leaf);
             position += leaf.extent;
         }
-        return this.#near = { index, offset, position };
+        return (this.#near = { index, offset, position });
     }
 
     /* The end of a block without a line feed belongs to that block. */
     #findText(offset: number): Boundary {
         const before = offset > 0 ? this.#find(offset - 1, true) : undefined;
         const leaf = before && this.leaves[before.index]!;
-        return (leaf?.type?.isTextblock || leaf?.moved) && leaf.block?.closed === false ? before! : this.#find(offset, true);
+        return (leaf?.type?.isTextblock || leaf?.moved) && leaf.block?.closed === false
+            ? before!
+            : this.#find(offset, true);
     }
 
     /** Returns the leaf at a position of the editor. */
@@ -159,10 +166,13 @@ export class Mirror {
         const leaf = this.leaves[at.index]!;
         const inside = position - at.position - leaf.lead;
         const { block, offset } = this.blockOf(at);
-        if (inside < 0 || !block || inside === 0 && !leaf.moved) {
+        if (inside < 0 || !block || (inside === 0 && !leaf.moved)) {
             return at.offset;
         }
-        return offset + (inside >= leaf.size ? block.length : inside === 0 ? 0 : markerLength(leaf) + storedIndex(leaf, inside - 1));
+        return (
+            offset +
+            (inside >= leaf.size ? block.length : inside === 0 ? 0 : markerLength(leaf) + storedIndex(leaf, inside - 1))
+        );
     }
 
     /* Returns the leaf that stores a moved block for the one that shows it, and the reverse. */
@@ -209,16 +219,25 @@ export class Mirror {
         // The outermost blocks must be read alike without those beyond them.
         const isBound = (index: number, found: boolean) => {
             const { block, type } = leaves[index]!;
-            return !dependsOnNeighbours(block) && (found || block !== undefined && type !== undefined);
+            return !dependsOnNeighbours(block) && (found || (block !== undefined && type !== undefined));
         };
         let start = first;
-        for (let found = false; start.index > 0 && !(found && leaves[start.index]!.top); found = isBound(start.index, found)) {
+        for (
+            let found = false;
+            start.index > 0 && !(found && leaves[start.index]!.top);
+            found = isBound(start.index, found)
+        ) {
             start = this.#previous(start);
         }
         // The parts around an inline image become one block again if that turns into code.
-        const isPart = (index: number) => isEmbed(leaves[index]!.block) || isEmbed(leaves[index - 1]!.block) && !leaves[index - 1]!.block!.closed;
+        const isPart = (index: number) =>
+            isEmbed(leaves[index]!.block) || (isEmbed(leaves[index - 1]!.block) && !leaves[index - 1]!.block!.closed);
         let end = this.#next(last);
-        for (let found = false; end.index < leaves.length && !(found && leaves[end.index]!.top && !isPart(end.index)); end = this.#next(end)) {
+        for (
+            let found = false;
+            end.index < leaves.length && !(found && leaves[end.index]!.top && !isPart(end.index));
+            end = this.#next(end)
+        ) {
             found = isBound(end.index, found);
         }
         return { start, end };
@@ -239,10 +258,19 @@ export class Mirror {
         const matchAt = ({ position }: Boundary) => doc.contentMatchAt(doc.resolve(position).index(0));
         const last = end.index === leaves.length;
         const reading = readNodes(this.vocabulary, blocks, matchAt(start), last);
-        if (last || reading.match === matchAt(end) && !dependsOnNeighbours(blocks.at(-1)) && sameJson(blocks.at(-1)?.containers, stored.at(-1)?.containers)) {
+        if (
+            last ||
+            (reading.match === matchAt(end) &&
+                !dependsOnNeighbours(blocks.at(-1)) &&
+                sameJson(blocks.at(-1)?.containers, stored.at(-1)?.containers))
+        ) {
             return { start, end, ...reading };
         }
-        return this.revise({ start, end: { index: leaves.length, offset: this.length, position: doc.content.size } }, at, edits);
+        return this.revise(
+            { start, end: { index: leaves.length, offset: this.length, position: doc.content.size } },
+            at,
+            edits,
+        );
     }
 
     /** Adopts a revision. The caller updates `doc`. */
@@ -254,14 +282,23 @@ export class Mirror {
 
     /** Returns whether a change of only text in a leaf has the same positions in the editor, and leaves other leaves alone. */
     isSimple(leaf: Leaf, growth: number): boolean {
-        return leaf.block !== undefined && leaf.type?.isTextblock === true && leaf.irregular.length === 0 && !dependsOnNeighbours(leaf.block)
-            && (leaf.block.marker !== undefined || leaf.size + growth > 2);
+        return (
+            leaf.block !== undefined &&
+            leaf.type?.isTextblock === true &&
+            leaf.irregular.length === 0 &&
+            !dependsOnNeighbours(leaf.block) &&
+            (leaf.block.marker !== undefined || leaf.size + growth > 2)
+        );
     }
 
     /** Adopts a simple change that begins at an index of a leaf's content. The caller updates `doc`. */
     commitSimple(at: Boundary, index: number, edits: readonly Edit[], growth: number): void {
         const leaf = this.leaves[at.index]!;
-        const block = { ...leaf.block!, content: applyEdits(leaf.block!.content, index, edits), length: leaf.block!.length + growth };
+        const block = {
+            ...leaf.block!,
+            content: applyEdits(leaf.block!.content, index, edits),
+            length: leaf.block!.length + growth,
+        };
         this.leaves[at.index] = { ...leaf, block, size: leaf.size + growth, extent: leaf.extent + growth };
         this.length += growth;
         this.#near = at;
@@ -287,7 +324,13 @@ export class Mirror {
     /** Does the same as {@link revise}, and adds the steps for that to a transform of `doc`. */
     preview(region: Region, at: number, edits: readonly Edit[], tr: Transform): Revision {
         const revision = this.revise(region, at, edits);
-        replaceChildren(tr, revision.start.position, revision.end.position, revision.nodes, this.#retained(revision, at, edits));
+        replaceChildren(
+            tr,
+            revision.start.position,
+            revision.end.position,
+            revision.nodes,
+            this.#retained(revision, at, edits),
+        );
         return revision;
     }
 
@@ -312,7 +355,10 @@ export class Mirror {
         const inserted: Span[] = [];
         let growth = -length;
         for (const edit of edits) {
-            if ("retain" in edit || "insert" in edit && (edit.insert.includes("\n") || edit.insert.includes(MARKER))) {
+            if (
+                "retain" in edit ||
+                ("insert" in edit && (edit.insert.includes("\n") || edit.insert.includes(MARKER)))
+            ) {
                 return false;
             }
             if ("insert" in edit) {
@@ -323,11 +369,17 @@ export class Mirror {
         const at = this.#findText(offset);
         const leaf = this.leaves[at.index];
         const index = leaf ? offset - at.offset - markerLength(leaf) : -1;
-        if (!leaf || index < 0 || index + length > leaf.size - 2 || !this.isSimple(leaf, growth)
-            || !(leaf.block!.marker && leaf.block!.closed) && inserted.some(storedKey)) {
+        if (
+            !leaf ||
+            index < 0 ||
+            index + length > leaf.size - 2 ||
+            !this.isSimple(leaf, growth) ||
+            (!(leaf.block!.marker && leaf.block!.closed) && inserted.some(storedKey))
+        ) {
             return false;
         }
-        const { nodes } = inserted.length > 0 ? readInline(this.vocabulary, leaf.type!, inserted) : { nodes: Fragment.empty };
+        const { nodes } =
+            inserted.length > 0 ? readInline(this.vocabulary, leaf.type!, inserted) : { nodes: Fragment.empty };
         const from = at.position + leaf.lead + 1 + index;
         const step = new ReplaceStep(from, from + length, new Slice(nodes, 0, 0));
         if (nodes.size !== length + growth || tr.maybeStep(coveringCode(tr.doc, step)).failed) {

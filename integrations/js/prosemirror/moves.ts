@@ -24,7 +24,11 @@ export interface Paste {
 }
 
 /** Returns the stored attributes of the units with tags. The mirror lacks most tags that its own editor has written. */
-export function taggedUnits({ start, end }: Region, units: readonly Unit[], contents: readonly Span[]): Map<Unit, Attributes> {
+export function taggedUnits(
+    { start, end }: Region,
+    units: readonly Unit[],
+    contents: readonly Span[],
+): Map<Unit, Attributes> {
     const tagged = new Map<Unit, Attributes>();
     if (hasSuggestionKeys(contents)) {
         const characters = Array<Attributes | undefined>(end.offset - start.offset);
@@ -53,7 +57,12 @@ const isInline = ({ kind }: Unit) => kind === "inline";
  *
  * @param origins for each new unit, the index of the replaced one that it matches, or -1
  */
-export function dropChanceMatches(replaced: readonly Unit[], origins: Int32Array, tagged: Excerpt["tagged"], paste: Paste | undefined): void {
+export function dropChanceMatches(
+    replaced: readonly Unit[],
+    origins: Int32Array,
+    tagged: Excerpt["tagged"],
+    paste: Paste | undefined,
+): void {
     if (tagged.size === 0 && !paste?.source) {
         return;
     }
@@ -75,7 +84,10 @@ export function dropChanceMatches(replaced: readonly Unit[], origins: Int32Array
         }
         for (let i = first; first >= 0 && i <= last; i++) {
             const isSuggested = isStruckAt(i) || markOfKind(tagged.get(replaced[i]!), "insertion") !== undefined;
-            if (isInline(replaced[i]!) && (paste?.source || isSuggested && (paste || end - start < MIN_AGREEMENT || i < from || i > to))) {
+            if (
+                isInline(replaced[i]!) &&
+                (paste?.source || (isSuggested && (paste || end - start < MIN_AGREEMENT || i < from || i > to)))
+            ) {
                 dropped.push(start + i - first);
             }
         }
@@ -89,7 +101,11 @@ function byLine(units: readonly Unit[]): Unit[][] {
     return [...lines.values()];
 }
 
-const wordsOf = (units: readonly Unit[]) => units.filter(isInline).map(({ key }) => key).join("");
+const wordsOf = (units: readonly Unit[]) =>
+    units
+        .filter(isInline)
+        .map(({ key }) => key)
+        .join("");
 const isChanged = (units: readonly Unit[]) => units.some((unit) => isInline(unit) && !unit.match);
 
 function unmatch(unit: Unit): void {
@@ -109,7 +125,10 @@ export function movedUnits(before: Excerpt, after: readonly Unit[], paste: Paste
     const lines = new Map<string, Unit[][]>();
     for (const line of source ? byLine(source.units) : byLine(before.units).filter(isChanged)) {
         const words = wordsOf(line);
-        lines.set(words, lines.get(words) ?? []).get(words)!.push(line);
+        lines
+            .set(words, lines.get(words) ?? [])
+            .get(words)!
+            .push(line);
     }
     for (const line of lines.size > 0 ? byLine(targets).filter(isChanged) : []) {
         const equal = lines.get(wordsOf(line)) ?? [];
@@ -121,14 +140,22 @@ export function movedUnits(before: Excerpt, after: readonly Unit[], paste: Paste
                 [...inline, ...line.filter(isInline)].forEach(unmatch);
             }
             line.filter(isInline).forEach((unit, i) => moved.set(unit, inline[i]!));
-            line.filter((unit) => !isInline(unit)).forEach((unit) => old.forEach((each) => each.kind === unit.kind && moved.set(unit, each)));
+            line.filter((unit) => !isInline(unit)).forEach((unit) =>
+                old.forEach((each) => each.kind === unit.kind && moved.set(unit, each)),
+            );
         }
     }
     if (source) {
         // The editor has fitted the rest to its new place.
         const found = new Set(moved.values());
-        const [old, rest] = [source.units.filter((unit) => !found.has(unit)), targets.filter((unit) => !moved.has(unit))];
-        commonUnits(old.map(({ key }) => key), rest.map(({ key }) => key)).forEach((origin, j) => origin >= 0 && moved.set(rest[j]!, old[origin]!));
+        const [old, rest] = [
+            source.units.filter((unit) => !found.has(unit)),
+            targets.filter((unit) => !moved.has(unit)),
+        ];
+        commonUnits(
+            old.map(({ key }) => key),
+            rest.map(({ key }) => key),
+        ).forEach((origin, j) => origin >= 0 && moved.set(rest[j]!, old[origin]!));
     }
     return moved;
 }

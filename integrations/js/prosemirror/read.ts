@@ -1,7 +1,18 @@
 // Computes the nodes of a document from stored blocks. docs/specifications/rich-text.md has the rules.
 
 import { Fragment, type Attrs, type ContentMatch, type Node, type NodeType } from "prosemirror-model";
-import { attrsOf, continued, dividedAt, LINE_BREAK, MARKER, NO_ATTRIBUTES, sharedDepth, type Block, type Enclosure, type Span } from "../internal/blocks.js";
+import {
+    attrsOf,
+    continued,
+    dividedAt,
+    LINE_BREAK,
+    MARKER,
+    NO_ATTRIBUTES,
+    sharedDepth,
+    type Block,
+    type Enclosure,
+    type Span,
+} from "../internal/blocks.js";
 import { inShownOrder } from "../internal/cells.js";
 import { membersOf } from "../internal/json.js";
 import type { JsonValue } from "../thalweg-local.js";
@@ -46,7 +57,11 @@ interface Step {
 }
 
 /** Returns the inline nodes for the content of a block. */
-export function readInline(vocabulary: Vocabulary, parent: NodeType, content: readonly Span[]): { nodes: Fragment; irregular: Irregular } {
+export function readInline(
+    vocabulary: Vocabulary,
+    parent: NodeType,
+    content: readonly Span[],
+): { nodes: Fragment; irregular: Irregular } {
     const { schema, lineBreak } = vocabulary;
     const allowed = vocabulary.childrenOf(parent);
     const nodes: Node[] = [];
@@ -61,7 +76,10 @@ export function readInline(vocabulary: Vocabulary, parent: NodeType, content: re
                 vocabulary.policy.report(attributes.$embed as string, MISPLACED);
             }
             const attrs = fits ? vocabulary.readAttrs(type, attrsOf(attributes)) : undefined;
-            const text = typeof attributes.$text === "string" && attributes.$text !== "" && type?.inlineContent ? schema.text(attributes.$text) : null;
+            const text =
+                typeof attributes.$text === "string" && attributes.$text !== "" && type?.inlineContent
+                    ? schema.text(attributes.$text)
+                    : null;
             const node = attrs && type!.createAndFill(attrs, text, marks);
             if (node) {
                 nodes.push(node);
@@ -90,8 +108,12 @@ export function readInline(vocabulary: Vocabulary, parent: NodeType, content: re
 }
 
 /** Calls a function for each node without child blocks, with the containers around it. */
-export function forEachLeaf(nodes: Fragment, start: number, visit: (node: Node, position: number, path: readonly Place[]) => void,
-    path: readonly Place[] = []): void {
+export function forEachLeaf(
+    nodes: Fragment,
+    start: number,
+    visit: (node: Node, position: number, path: readonly Place[]) => void,
+    path: readonly Place[] = [],
+): void {
     nodes.forEach((node, offset) => {
         if (node.isTextblock || node.childCount === 0) {
             visit(node, start + offset, path);
@@ -119,7 +141,10 @@ class Reader {
     /* The attribute $merged of the last marker. */
     #merged: JsonValue | undefined;
 
-    constructor(private readonly vocabulary: Vocabulary, match: ContentMatch) {
+    constructor(
+        private readonly vocabulary: Vocabulary,
+        match: ContentMatch,
+    ) {
         this.#root = { type: vocabulary.schema.topNodeType, attrs: {}, children: [], match };
         this.#open = [this.#root];
     }
@@ -142,12 +167,22 @@ class Reader {
     }
 
     #add(block: Block): void {
-        const { vocabulary, vocabulary: { paragraph } } = this;
+        const {
+            vocabulary,
+            vocabulary: { paragraph },
+        } = this;
         const type = block.marker ? vocabulary.nodeType(block.type) : paragraph;
         const attrs = type && isBlockType(type) ? vocabulary.readAttrs(type, block.attrs) : undefined;
         if (attrs && type!.isLeaf && block.content.length > 0) {
             this.#add({ ...block, content: [], closed: false, length: 1 });
-            this.#add({ ...block, type: "paragraph", attrs: NO_ATTRIBUTES, containers: continued(block.containers), marker: undefined, length: block.length - 1 });
+            this.#add({
+                ...block,
+                type: "paragraph",
+                attrs: NO_ATTRIBUTES,
+                containers: continued(block.containers),
+                marker: undefined,
+                length: block.length - 1,
+            });
             return;
         }
         const parts = type && type !== paragraph && block.type !== "heading" ? undefined : this.#aroundImages(block);
@@ -179,18 +214,27 @@ class Reader {
     #aroundImages(block: Block): Block[] | undefined {
         const { vocabulary } = this;
         const image = vocabulary.nodes.get("image");
-        const isImage = ({ insert, attributes }: Span) => insert === MARKER && attributes?.$embed === "image"
-            && vocabulary.readAttrs(image!, attrsOf(attributes)) !== undefined;
-        return image?.isBlock && image.isLeaf && block.content.some(isImage)
-            && vocabulary.childrenOf(this.#chain(block.containers).at(-1)?.type ?? vocabulary.schema.topNodeType).has(image)
-            ? dividedAt(block, isImage) : undefined;
+        const isImage = ({ insert, attributes }: Span) =>
+            insert === MARKER &&
+            attributes?.$embed === "image" &&
+            vocabulary.readAttrs(image!, attrsOf(attributes)) !== undefined;
+        return image?.isBlock &&
+            image.isLeaf &&
+            block.content.some(isImage) &&
+            vocabulary
+                .childrenOf(this.#chain(block.containers).at(-1)?.type ?? vocabulary.schema.topNodeType)
+                .has(image)
+            ? dividedAt(block, isImage)
+            : undefined;
     }
 
     /* Text that was typed in a cell while another user merged it with one above. */
     #moveToMergedCell(block: Block): boolean {
         const { paragraph } = this.vocabulary;
         const tables = this.#merged ? this.#open.filter(({ type }) => type.spec.tableRole === "table") : [];
-        const cell = tables.map((table) => mergedCell(table, membersOf(this.#merged))).findLast((found) => found) as Open | undefined;
+        const cell = tables.map((table) => mergedCell(table, membersOf(this.#merged))).findLast((found) => found) as
+            | Open
+            | undefined;
         const match = cell && !this.#open.includes(cell) ? cell.match.matchType(paragraph) : undefined;
         if (!match?.validEnd) {
             return false;
@@ -237,7 +281,10 @@ class Reader {
 
     /* A block that the open containers have no room for begins new ones. If that does not help, it moves out of them. */
     #place(block: Block, chain: readonly Step[], leaf: Step): boolean {
-        const common = sharedDepth(this.#open.slice(1).map(({ entry }) => entry!), chain.map(({ entry }) => entry!));
+        const common = sharedDepth(
+            this.#open.slice(1).map(({ entry }) => entry!),
+            chain.map(({ entry }) => entry!),
+        );
         for (let depth = chain.length; depth >= 0; depth--) {
             for (let shared = Math.min(common, depth); shared >= 0; shared--) {
                 const steps = [...chain.slice(shared, depth), leaf];
@@ -271,7 +318,7 @@ class Reader {
     #closeTo(depth: number): void {
         while (this.#open.length > depth + 1) {
             const { children, match } = this.#open.pop()!;
-            children.push(...match.fillBefore(Fragment.empty, true)?.content ?? []);
+            children.push(...(match.fillBefore(Fragment.empty, true)?.content ?? []));
         }
     }
 
@@ -282,7 +329,10 @@ class Reader {
         if (draft.type.spec.tableRole === "table") {
             completeTable(draft, this.vocabulary);
         }
-        const node = draft.type.create(draft.attrs, draft.children.map((child) => this.#build(child)));
+        const node = draft.type.create(
+            draft.attrs,
+            draft.children.map((child) => this.#build(child)),
+        );
         this.#entries.set(node, draft.entry);
         return node;
     }
@@ -302,7 +352,17 @@ class Reader {
             for (; next < index; next++) {
                 const block = this.#blocks[next]!;
                 const moved = shownEarlier.has(block) ? block : undefined;
-                leaves.push({ block, moved, type: undefined, lead: 0, size: 0, extent: 0, top: false, irregular: [], entries: [] });
+                leaves.push({
+                    block,
+                    moved,
+                    type: undefined,
+                    lead: 0,
+                    size: 0,
+                    extent: 0,
+                    top: false,
+                    irregular: [],
+                    entries: [],
+                });
             }
         };
         nodes.forEach((child) => {
@@ -345,7 +405,12 @@ class Reader {
  * @param match the state of the document's content expression before them
  * @param last whether the document ends with them
  */
-export function readNodes(vocabulary: Vocabulary, blocks: readonly Block[], match: ContentMatch, last: boolean): Reading {
+export function readNodes(
+    vocabulary: Vocabulary,
+    blocks: readonly Block[],
+    match: ContentMatch,
+    last: boolean,
+): Reading {
     const read = (shown: readonly Block[]) => {
         const reader = new Reader(vocabulary, match);
         reader.addAll(blocks, shown);

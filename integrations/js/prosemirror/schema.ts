@@ -1,6 +1,14 @@
 // Names and attributes of a ProseMirror schema, as they are stored.
 
-import { Mark, type AttributeSpec, type Attrs, type ContentMatch, type MarkType, type NodeType, type Schema } from "prosemirror-model";
+import {
+    Mark,
+    type AttributeSpec,
+    type Attrs,
+    type ContentMatch,
+    type MarkType,
+    type NodeType,
+    type Schema,
+} from "prosemirror-model";
 import { NO_ATTRIBUTES } from "../internal/blocks.js";
 import { isObject, sameJson } from "../internal/json.js";
 import { hash } from "../internal/hash.js";
@@ -12,9 +20,13 @@ type Check = (value: JsonValue) => boolean;
 
 const isString: Check = (value) => typeof value === "string";
 const isSize: Check = (value) => typeof value === "string" || typeof value === "number";
-const isInteger = (min: number, max: number): Check => (value) => Number.isInteger(value) && Number(value) >= min && Number(value) <= max;
+const isInteger =
+    (min: number, max: number): Check =>
+    (value) =>
+        Number.isInteger(value) && Number(value) >= min && Number(value) <= max;
 /* Extensions concatenate these values into a style attribute. */
-const isStyle: Check = (value) => typeof value === "number" || typeof value === "string" && !/[;{}\\]|url\(|image-set\(/i.test(value);
+const isStyle: Check = (value) =>
+    typeof value === "number" || (typeof value === "string" && !/[;{}\\]|url\(|image-set\(/i.test(value));
 
 const CELL: Record<string, Check> = {
     colspan: isInteger(1, 1000),
@@ -24,26 +36,36 @@ const CELL: Record<string, Check> = {
 };
 
 /* The attributes of the standard schema, by type. */
-const STANDARD = new Map(Object.entries<Record<string, Check>>({
-    heading: { level: isInteger(1, 6) },
-    codeBlock: { language: isString },
-    image: { alt: isString, title: isString, width: isSize, height: isSize },
-    mention: { id: isString, label: isString, mentionSuggestionChar: isString },
-    orderedList: { start: isInteger(-(2 ** 31), 2 ** 31 - 1), type: isString },
-    tableCell: CELL,
-    tableHeader: CELL,
-    link: { title: isString, target: isString, rel: isString, class: isString },
-}));
+const STANDARD = new Map(
+    Object.entries<Record<string, Check>>({
+        heading: { level: isInteger(1, 6) },
+        codeBlock: { language: isString },
+        image: { alt: isString, title: isString, width: isSize, height: isSize },
+        mention: { id: isString, label: isString, mentionSuggestionChar: isString },
+        orderedList: { start: isInteger(-(2 ** 31), 2 ** 31 - 1), type: isString },
+        tableCell: CELL,
+        tableHeader: CELL,
+        link: { title: isString, target: isString, rel: isString, class: isString },
+    }),
+);
 
 /* Attributes that have the same meaning in all types. */
-const URLS = new Map<string, "link" | "image">([["href", "link"], ["url", "link"], ["src", "image"], ["poster", "image"]]);
+const URLS = new Map<string, "link" | "image">([
+    ["href", "link"],
+    ["url", "link"],
+    ["src", "image"],
+    ["poster", "image"],
+]);
 const STYLES = new Set(["color", "background", "backgroundColor", "fontFamily", "fontSize", "lineHeight", "textAlign"]);
 
 /** Reasons for hiding stored content. */
 export const UNKNOWN = "the editor's schema lacks it";
 export const MISPLACED = "the editor's schema does not allow it at its place";
 
-const RENAMED = new Map([["strong", "bold"], ["em", "italic"]]);
+const RENAMED = new Map([
+    ["strong", "bold"],
+    ["em", "italic"],
+]);
 
 /** Returns Tiptap's name for a type, so that `code_block` and `strong` of ProseMirror's basic schema are understood by all. */
 export function storedName(type: NodeType | MarkType): string {
@@ -71,7 +93,10 @@ function passesValidation({ validate }: AttributeSpec, value: JsonValue): boolea
 function isValid(policy: Policy, type: string, name: string, spec: AttributeSpec, value: JsonValue): boolean {
     const [check, use] = [STANDARD.get(type)?.[name], URLS.get(name)];
     // A default such as the target of a link can be switched off.
-    const fits = value === null ? check === isString || !(check || use || STYLES.has(name)) : check?.(value) ?? isPrintable(value);
+    const fits =
+        value === null
+            ? check === isString || !(check || use || STYLES.has(name))
+            : (check?.(value) ?? isPrintable(value));
     if (!fits || !passesValidation(spec, value)) {
         policy.report(`${type}.${name}`, "the value is not valid for this attribute", value);
         return false;
@@ -87,8 +112,12 @@ function isValid(policy: Policy, type: string, name: string, spec: AttributeSpec
     }
     // Extensions mix numbers and strings, such as 640 and "100%" for a width.
     const isLength = isSize(spec.default) && isSize(value) && /^-?[\d.]+[a-z%]*$/.test(String(value));
-    return spec.default == null || typeof spec.default === typeof value || isLength
-        || policy.allows(type, name, value, "the value has another type than the attribute's default");
+    return (
+        spec.default == null ||
+        typeof spec.default === typeof value ||
+        isLength ||
+        policy.allows(type, name, value, "the value has another type than the attribute's default")
+    );
 }
 
 /** Returns the attributes of a node or mark that are not the default. */
@@ -98,7 +127,10 @@ export function writeAttrs({ type, attrs }: { readonly type: NodeType | MarkType
         const value = attrs[name] as JsonValue | undefined;
         if (value !== undefined && !sameJson(value, spec.default)) {
             // Applications often use numbers as the ids of mentions.
-            stored[name] = typeof value === "number" && STANDARD.get(storedName(type))?.[name] === isString ? String(value) : value;
+            stored[name] =
+                typeof value === "number" && STANDARD.get(storedName(type))?.[name] === isString
+                    ? String(value)
+                    : value;
         }
     }
     return stored;
@@ -109,11 +141,13 @@ export function writeMarks(marks: readonly Mark[]): Attributes {
     if (marks.length === 0) {
         return NO_ATTRIBUTES;
     }
-    return Object.fromEntries(marks.map((mark) => {
-        const attrs = writeAttrs(mark);
-        const suffix = mark.type.excludes(mark.type) ? "" : `:${hash(JSON.stringify(attrs))}`;
-        return [storedName(mark.type) + suffix, Object.keys(attrs).length > 0 ? attrs : true];
-    }));
+    return Object.fromEntries(
+        marks.map((mark) => {
+            const attrs = writeAttrs(mark);
+            const suffix = mark.type.excludes(mark.type) ? "" : `:${hash(JSON.stringify(attrs))}`;
+            return [storedName(mark.type) + suffix, Object.keys(attrs).length > 0 ? attrs : true];
+        }),
+    );
 }
 
 /** The types of a schema by their stored names. */
@@ -125,14 +159,22 @@ export class Vocabulary {
     readonly paragraph: NodeType;
     readonly lineBreak: NodeType | undefined;
 
-    constructor(readonly schema: Schema, readonly policy: Policy) {
+    constructor(
+        readonly schema: Schema,
+        readonly policy: Policy,
+    ) {
         const nodes = Object.values(schema.nodes).filter((type) => type !== schema.topNodeType && !type.isText);
         this.nodes = new Map(nodes.map((type) => [storedName(type), type]));
         this.#marks = new Map(Object.values(schema.marks).map((type) => [storedName(type), type]));
-        const paragraph = this.nodes.get("paragraph") ?? nodes.find((type) => type.isTextblock && !type.hasRequiredAttrs());
+        const paragraph =
+            this.nodes.get("paragraph") ?? nodes.find((type) => type.isTextblock && !type.hasRequiredAttrs());
         if (!paragraph || schema.topNodeType.inlineContent) {
-            throw Object.assign(new RangeError(`the top node ${schema.topNodeType.name} must contain blocks with text, such as paragraphs`),
-                { code: "argument" });
+            throw Object.assign(
+                new RangeError(
+                    `the top node ${schema.topNodeType.name} must contain blocks with text, such as paragraphs`,
+                ),
+                { code: "argument" },
+            );
         }
         this.paragraph = paragraph;
         this.lineBreak = schema.linebreakReplacement ?? this.nodes.get("hardBreak");
@@ -142,7 +184,7 @@ export class Vocabulary {
     childrenOf(parent: NodeType): ReadonlySet<NodeType> {
         let children = this.#children.get(parent);
         if (!children) {
-            this.#children.set(parent, children = new Set());
+            this.#children.set(parent, (children = new Set()));
             const matches = new Set<ContentMatch>([parent.contentMatch]);
             for (const match of matches) {
                 for (let i = 0; i < match.edgeCount; i++) {
@@ -190,7 +232,7 @@ export class Vocabulary {
     readMark(key: string, value: JsonValue | undefined): Mark | undefined {
         const name = key.split(":", 1)[0]!;
         const type = this.#marks.get(name);
-        if (!type || value !== true && !isObject(value)) {
+        if (!type || (value !== true && !isObject(value))) {
             this.policy.report(name, type ? "a mark must be true or an object" : UNKNOWN);
             return undefined;
         }
@@ -205,14 +247,22 @@ export class Vocabulary {
         }
         const attributes = combined(stored);
         // Of marks that exclude each other, all clients must choose the same.
-        const all = Object.keys(attributes).filter((key) => !key.startsWith("$")).sort().flatMap((key) => this.readMark(key, attributes[key]) ?? []);
-        const marks = all.reduce((set, mark) => (parent.allowsMarkType(mark.type) ? mark.addToSet(set) : set), Mark.none);
-        all.filter((mark) => !mark.isInSet(marks)).forEach((mark) => this.policy.report(storedName(mark.type), MISPLACED));
+        const all = Object.keys(attributes)
+            .filter((key) => !key.startsWith("$"))
+            .sort()
+            .flatMap((key) => this.readMark(key, attributes[key]) ?? []);
+        const marks = all.reduce(
+            (set, mark) => (parent.allowsMarkType(mark.type) ? mark.addToSet(set) : set),
+            Mark.none,
+        );
+        all.filter((mark) => !mark.isInSet(marks)).forEach((mark) =>
+            this.policy.report(storedName(mark.type), MISPLACED),
+        );
         return marks;
     }
 }
 
 /** Returns whether a type is stored as a block, and not in the containers of blocks. */
 export function isBlockType(type: NodeType): boolean {
-    return type.isTextblock || type.isBlock && type.isLeaf;
+    return type.isTextblock || (type.isBlock && type.isLeaf);
 }

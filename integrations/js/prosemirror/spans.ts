@@ -23,7 +23,11 @@ export function appendSpan(spans: Span[], insert: string, attributes: Attributes
 }
 
 export function spansOf({ marker, content, closed }: Block): Span[] {
-    return [...(marker ? [{ insert: MARKER, attributes: marker }] : []), ...content, ...(closed ? [{ insert: BLOCK_END }] : [])];
+    return [
+        ...(marker ? [{ insert: MARKER, attributes: marker }] : []),
+        ...content,
+        ...(closed ? [{ insert: BLOCK_END }] : []),
+    ];
 }
 
 /** Returns spans after edits that begin at an offset. */
@@ -36,9 +40,15 @@ export function applyEdits(spans: readonly Span[], offset: number, edits: readon
             const { insert, attributes } = spans[index]!;
             const part = insert.slice(used, Math.min(insert.length, used + rest));
             if (keep) {
-                appendSpan(result, part, changed
-                    ? Object.fromEntries(Object.entries({ ...attributes, ...changed }).filter(([, value]) => value !== null))
-                    : attributes);
+                appendSpan(
+                    result,
+                    part,
+                    changed
+                        ? Object.fromEntries(
+                              Object.entries({ ...attributes, ...changed }).filter(([, value]) => value !== null),
+                          )
+                        : attributes,
+                );
             }
             rest -= part.length;
             used += part.length;
@@ -74,7 +84,7 @@ export function changesOf(edits: readonly Edit[], limit: number): Change[] {
         if (!("retain" in edit) || edit.attributes) {
             let last = changes.at(-1);
             if (!last || last.at + last.length < position) {
-                changes.push(last = { at: position, length: 0, edits: [] });
+                changes.push((last = { at: position, length: 0, edits: [] }));
             }
             last.edits.push(edit);
             last.length += consumed(edit);
@@ -88,7 +98,9 @@ export function changesOf(edits: readonly Edit[], limit: number): Change[] {
 export function joinChanges(changes: readonly Change[]): Change {
     const { at } = changes[0]!;
     const end = (i: number) => changes[i]!.at + changes[i]!.length;
-    const edits = changes.flatMap((change, i) => (i > 0 ? [{ retain: change.at - end(i - 1) }, ...change.edits] : change.edits));
+    const edits = changes.flatMap((change, i) =>
+        i > 0 ? [{ retain: change.at - end(i - 1) }, ...change.edits] : change.edits,
+    );
     return { at, length: end(changes.length - 1) - at, edits };
 }
 

@@ -16,7 +16,12 @@ type Gap = [i: number, iEnd: number, j: number, jEnd: number];
  * forbids most states between them, such as a list that has been opened but not closed.
  */
 class SparseStep extends ReplaceStep {
-    constructor(from: number, to: number, slice: Slice, private readonly differences: StepMap) {
+    constructor(
+        from: number,
+        to: number,
+        slice: Slice,
+        private readonly differences: StepMap,
+    ) {
         super(from, to, slice);
     }
 
@@ -28,9 +33,14 @@ class SparseStep extends ReplaceStep {
 /** Widens a step to the code blocks at its ends, with the same effect. Tiptap highlights code again only if a step covers its block. */
 export function coveringCode(doc: Node, step: ReplaceStep): ReplaceStep {
     const [start, end] = [doc.resolve(step.from), doc.resolve(step.to)];
-    const [from, to] = [start.parent.type.spec.code ? start.before() : step.from, end.parent.type.spec.code ? end.after() : step.to];
+    const [from, to] = [
+        start.parent.type.spec.code ? start.before() : step.from,
+        end.parent.type.spec.code ? end.after() : step.to,
+    ];
     const after = from < step.from || to > step.to ? step.apply(doc).doc : null;
-    return after ? new SparseStep(from, to, after.slice(from, to + after.content.size - doc.content.size), step.getMap()) : step;
+    return after
+        ? new SparseStep(from, to, after.slice(from, to + after.content.size - doc.content.size), step.getMap())
+        : step;
 }
 
 /** What follows each position of some nodes: a character, a node without content, or the start or end of a node. */
@@ -62,7 +72,8 @@ class Tokens {
     }
 }
 
-const fingerprint = (node: Node) => `${node.type.name} ${node.nodeSize} ${JSON.stringify(node.attrs)} ${node.textContent}`;
+const fingerprint = (node: Node) =>
+    `${node.type.name} ${node.nodeSize} ${JSON.stringify(node.attrs)} ${node.textContent}`;
 
 /** The tokens that two versions have in common. */
 class Correspondence {
@@ -72,7 +83,11 @@ class Correspondence {
     /* The old nodes that are gone from their places, by their fingerprints. They may have moved. */
     readonly #removed = new Map<string, Node>();
 
-    constructor(private readonly old: Tokens, private readonly next: Tokens, known: Int32Array | undefined) {
+    constructor(
+        private readonly old: Tokens,
+        private readonly next: Tokens,
+        known: Int32Array | undefined,
+    ) {
         this.#targets = new Int32Array(old.keys.length).fill(-1);
         this.#origins = new Int32Array(next.keys.length).fill(-1);
         // The parts of a divided row or cell can change their order, which the map of a step cannot express.
@@ -97,7 +112,12 @@ class Correspondence {
     /* The start of a container belongs to the content after it, and its end to that start. */
     #fill(i: number, iEnd: number, j: number, jEnd: number): void {
         const { old, next } = this;
-        while (i < iEnd && j < jEnd && old.nodes.get(iEnd - 1)?.isLeaf === false && old.keys[iEnd - 1] === next.keys[jEnd - 1]) {
+        while (
+            i < iEnd &&
+            j < jEnd &&
+            old.nodes.get(iEnd - 1)?.isLeaf === false &&
+            old.keys[iEnd - 1] === next.keys[jEnd - 1]
+        ) {
             this.#pair(--iEnd, --jEnd);
         }
         for (let end = i; end < iEnd; end++) {
@@ -114,7 +134,9 @@ class Correspondence {
 
     #compare(i: number, iEnd: number, j: number, jEnd: number): void {
         if (Math.max(iEnd - i, jEnd - j) < MAX_RATIO * Math.min(iEnd - i, jEnd - j)) {
-            commonUnits(this.old.keys.slice(i, iEnd), this.next.keys.slice(j, jEnd)).forEach((origin, k) => origin >= 0 && this.#pair(i + origin, j + k));
+            commonUnits(this.old.keys.slice(i, iEnd), this.next.keys.slice(j, jEnd)).forEach(
+                (origin, k) => origin >= 0 && this.#pair(i + origin, j + k),
+            );
         }
     }
 
@@ -144,8 +166,12 @@ class Correspondence {
     reuse(nodes: Fragment, start = 0): Fragment {
         const children: Node[] = [];
         nodes.forEach((node, offset) => {
-            const old = node.isText ? undefined : this.old.nodes.get(this.#origins[start + offset]!) ?? this.#takeRemoved(node);
-            children.push(old?.eq(node) ? old : node.isLeaf ? node : node.copy(this.reuse(node.content, start + offset + 1)));
+            const old = node.isText
+                ? undefined
+                : (this.old.nodes.get(this.#origins[start + offset]!) ?? this.#takeRemoved(node));
+            children.push(
+                old?.eq(node) ? old : node.isLeaf ? node : node.copy(this.reuse(node.content, start + offset + 1)),
+            );
         });
         return Fragment.fromArray(children);
     }
@@ -157,7 +183,10 @@ function limited(gaps: readonly Gap[]): readonly Gap[] {
         return gaps;
     }
     const distance = (k: number) => (k === 0 ? Infinity : gaps[k]![0] - gaps[k - 1]![1]);
-    const firsts = [...gaps.keys()].sort((one, other) => distance(other) - distance(one)).slice(0, MAX_RANGES).sort((one, other) => one - other);
+    const firsts = [...gaps.keys()]
+        .sort((one, other) => distance(other) - distance(one))
+        .slice(0, MAX_RANGES)
+        .sort((one, other) => one - other);
     return firsts.map((k, n) => {
         const [first, last] = [gaps[k]!, gaps[(firsts[n + 1] ?? gaps.length) - 1]!];
         return [first[0], last[1], first[2], last[3]];
@@ -186,7 +215,10 @@ export function replaceChildren(tr: Transform, from: number, to: number, childre
     const nodes = common.reuse(children);
     // Plugins read the range and the slice of a step, so these leave out the equal ends.
     const start = Math.min(first, gaps[0]?.[0] ?? first);
-    const end = Math.min(old.size - Math.max(old.findDiffEnd(nodes)!.a, gaps.at(-1)?.[1] ?? 0, start), nodes.size - start);
+    const end = Math.min(
+        old.size - Math.max(old.findDiffEnd(nodes)!.a, gaps.at(-1)?.[1] ?? 0, start),
+        nodes.size - start,
+    );
     const narrow = new SparseStep(from + start, to - end, tr.doc.copy(nodes).slice(start, nodes.size - end), map);
     if (tr.maybeStep(coveringCode(tr.doc, narrow)).failed) {
         tr.step(new SparseStep(from, to, new Slice(nodes, 0, 0), map));

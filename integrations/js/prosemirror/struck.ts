@@ -40,30 +40,43 @@ function beforeInput({ mirror, binding }: Connection, position: number, input: s
     const to = mirror.toText(position);
     const { block, offset } = mirror.blockOf(at);
     const from = Math.max(offset + markerLength(leaf), to - MAX_MATCH);
-    const spans = block && from < to ? binding.text.contents(from, to) as Span[] : [];
+    const spans = block && from < to ? (binding.text.contents(from, to) as Span[]) : [];
     const last = spans.findLastIndex(isHidden);
     if (last < 0 || /^[\uDC00-\uDFFF]/.test(spans[0]!.insert)) {
         return undefined;
     }
     const shown = textOf(spans.filter((span) => !isHidden(span)));
     const isInWord = /\S$/.test(shown) && !/\s/.test(textOf(spans.slice(last + 1)));
-    return isInWord || input !== "\n" && (input.trim() !== "" || shown.length <= MAX_PREFIX) ? { from, spans } : undefined;
+    return isInWord || (input !== "\n" && (input.trim() !== "" || shown.length <= MAX_PREFIX))
+        ? { from, spans }
+        : undefined;
 }
 
-const read = ({ binding }: Connection, one: number, other: number) => binding.text.contents(Math.min(one, other), Math.max(one, other)) as Span[];
+const read = ({ binding }: Connection, one: number, other: number) =>
+    binding.text.contents(Math.min(one, other), Math.max(one, other)) as Span[];
 
 /* Yields the stored blocks from the one with the caret on, as far as they are in the same cell. */
 function* blocksFromCaret({ mirror, view }: Connection, direction: 1 | -1): Generator<StoredBlock> {
     const at = mirror.leafAt(view.state.selection.head);
     const isMoved = mirror.leaves[at.index]!.moved !== undefined;
     const blockOf = (index: number) => mirror.leaves[index]?.[isMoved ? "moved" : "block"];
-    const cells = (index: number) => cellsOf(blockOf(index)?.marker).map(({ row, cell }) => [row.id ?? null, cell.id ?? null]);
-    let edge = mirror.blockOf(at).offset + (direction < 0 ? blockOf(at.index)?.length ?? 0 : 0);
-    for (let index = at.index; index === at.index || !isMoved && blockOf(index)?.marker && sameJson(cells(index), cells(at.index)); index += direction) {
+    const cells = (index: number) =>
+        cellsOf(blockOf(index)?.marker).map(({ row, cell }) => [row.id ?? null, cell.id ?? null]);
+    let edge = mirror.blockOf(at).offset + (direction < 0 ? (blockOf(at.index)?.length ?? 0) : 0);
+    for (
+        let index = at.index;
+        index === at.index || (!isMoved && blockOf(index)?.marker && sameJson(cells(index), cells(at.index)));
+        index += direction
+    ) {
         const [leaf, block] = [mirror.leaves[index]!, blockOf(index)];
         const other = edge + direction * (block?.length ?? 0);
         const [from, to] = [Math.min(edge, other), Math.max(edge, other)];
-        yield { from, to, content: block && leaf.type?.isTextblock ? [from + markerLength(leaf), to - (block.closed ? 1 : 0)] : undefined };
+        yield {
+            from,
+            to,
+            content:
+                block && leaf.type?.isTextblock ? [from + markerLength(leaf), to - (block.closed ? 1 : 0)] : undefined,
+        };
         edge = other;
     }
 }
@@ -93,7 +106,12 @@ function passStruck(connection: Connection, direction: 1 | -1): void {
 
 /* Returns whether a block stays, but all of its content is struck. */
 function isEmptied(connection: Connection, { content }: StoredBlock, spans: readonly Span[]): boolean {
-    return content !== undefined && !isHidden(spans[0]!) && !isHidden(spans.at(-1)!) && read(connection, ...content).every(isHidden);
+    return (
+        content !== undefined &&
+        !isHidden(spans[0]!) &&
+        !isHidden(spans.at(-1)!) &&
+        read(connection, ...content).every(isHidden)
+    );
 }
 
 /* Lets Enter act as at the end of a block if only struck text follows. Returns the block if Enter must see it empty. */
@@ -101,7 +119,12 @@ function prepareEnter(connection: Connection): Stretch | undefined {
     const { mirror, view } = connection;
     const { empty, $head } = view.state.selection;
     const own = blocksFromCaret(connection, 1).next().value as StoredBlock;
-    if (!empty || !$head.parent.isTextblock || !own.content || !read(connection, mirror.toText($head.pos), own.content[1]).every(isHidden)) {
+    if (
+        !empty ||
+        !$head.parent.isTextblock ||
+        !own.content ||
+        !read(connection, mirror.toText($head.pos), own.content[1]).every(isHidden)
+    ) {
         return undefined;
     }
     if ($head.pos < $head.end()) {
@@ -146,11 +169,20 @@ function prepareDeletion(connection: Connection, direction: 1 | -1): Stretch | u
 
 export function inputProps(suggester: Suggester, connection: () => Connection | undefined): EditorProps {
     /* While something is hidden, the editor lacks the present text, so the handlers do not run again. */
-    const ready = (view: EditorView) => (!view.composing && !connection()?.binding.composing && connection()?.hasText ? connection() : undefined);
+    const ready = (view: EditorView) =>
+        !view.composing && !connection()?.binding.composing && connection()?.hasText ? connection() : undefined;
 
     function without({ from, spans }: Stretch, passing: boolean, action: () => boolean | void): boolean {
-        const edits = (hidden: (span: Span) => Edit) => [{ retain: from }, ...spans.map((span) => (isHidden(span) ? hidden(span) : { retain: span.insert.length }))];
-        return connection()!.without(edits(({ insert }) => ({ delete: insert.length })), edits((span) => span), passing, action);
+        const edits = (hidden: (span: Span) => Edit) => [
+            { retain: from },
+            ...spans.map((span) => (isHidden(span) ? hidden(span) : { retain: span.insert.length })),
+        ];
+        return connection()!.without(
+            edits(({ insert }) => ({ delete: insert.length })),
+            edits((span) => span),
+            passing,
+            action,
+        );
     }
 
     return {
@@ -158,21 +190,36 @@ export function inputProps(suggester: Suggester, connection: () => Connection | 
             const own = /[^\p{L}\p{M}]/u.test(text) ? ready(view) : undefined;
             const stretch = own && beforeInput(own, from, text);
             const { size } = view.state.doc.content;
-            return stretch !== undefined && without(stretch, true, () => {
-                const [start, end] = [from, to].map((position) => position + view.state.doc.content.size - size) as [number, number];
-                const typed = () => view.state.tr.insertText(text, start, end).scrollIntoView();
-                if (!view.someProp("handleTextInput", (handle) => handle(view, start, end, text, typed))) {
-                    view.dispatch(typed());
-                }
-                return true;
-            });
+            return (
+                stretch !== undefined &&
+                without(stretch, true, () => {
+                    const [start, end] = [from, to].map(
+                        (position) => position + view.state.doc.content.size - size,
+                    ) as [number, number];
+                    const typed = () => view.state.tr.insertText(text, start, end).scrollIntoView();
+                    if (!view.someProp("handleTextInput", (handle) => handle(view, start, end, text, typed))) {
+                        view.dispatch(typed());
+                    }
+                    return true;
+                })
+            );
         },
         handleKeyDown(view, event) {
             const own = ready(view);
-            const stretch = !own ? undefined
-                : event.key === "Enter" ? (suggester.suggesting() ? prepareEnter(own) : undefined) ?? beforeInput(own, view.state.selection.from, "\n")
-                : (event.key === "Backspace" || event.key === "Delete") && suggester.suggesting() ? prepareDeletion(own, event.key === "Delete" ? 1 : -1) : undefined;
-            return stretch !== undefined && without(stretch, event.key !== "Backspace", () => view.someProp("handleKeyDown", (handle) => handle(view, event)));
+            const stretch = !own
+                ? undefined
+                : event.key === "Enter"
+                  ? ((suggester.suggesting() ? prepareEnter(own) : undefined) ??
+                    beforeInput(own, view.state.selection.from, "\n"))
+                  : (event.key === "Backspace" || event.key === "Delete") && suggester.suggesting()
+                    ? prepareDeletion(own, event.key === "Delete" ? 1 : -1)
+                    : undefined;
+            return (
+                stretch !== undefined &&
+                without(stretch, event.key !== "Backspace", () =>
+                    view.someProp("handleKeyDown", (handle) => handle(view, event)),
+                )
+            );
         },
     };
 }
@@ -186,16 +233,25 @@ export function isUnwanted(tr: Transaction, state: EditorState, connection: Conn
     }
     if (tr.steps.length === 1 && step instanceof ReplaceStep) {
         // An empty paragraph after the last block would be part of a suggestion somewhere else.
-        return suggester.suggesting() && step.from === state.doc.content.size && step.slice.size === 2 && state.doc.lastChild?.type === mirror.doc.lastChild?.type;
+        return (
+            suggester.suggesting() &&
+            step.from === state.doc.content.size &&
+            step.slice.size === 2 &&
+            state.doc.lastChild?.type === mirror.doc.lastChild?.type
+        );
     }
     // A link for text that a program or an input method has inserted, with struck text in its address.
     const { base, steps } = key.getState(state)!;
     const back = new Mapping(steps.map((each) => each.getMap())).invert();
-    return base === mirror.doc && connection.hasText && tr.steps.some((each) => {
-        if (!(each instanceof AddMarkStep) || !("href" in each.mark.attrs)) {
-            return false;
-        }
-        const [from, to] = [mirror.toText(back.map(each.from, 1)), mirror.toText(back.map(each.to, -1))];
-        return from < to && (binding.text.contents(from, to) as Span[]).some(isHidden);
-    });
+    return (
+        base === mirror.doc &&
+        connection.hasText &&
+        tr.steps.some((each) => {
+            if (!(each instanceof AddMarkStep) || !("href" in each.mark.attrs)) {
+                return false;
+            }
+            const [from, to] = [mirror.toText(back.map(each.from, 1)), mirror.toText(back.map(each.to, -1))];
+            return from < to && (binding.text.contents(from, to) as Span[]).some(isHidden);
+        })
+    );
 }

@@ -101,7 +101,12 @@ export function completeTable(table: Draft, vocabulary: Vocabulary): void {
             }
             const colwidth = cell.attrs.colwidth as number[] | null | undefined;
             const { id } = columns[x]!;
-            cell.attrs = { ...cell.attrs, colspan: width, rowspan: height, colwidth: colwidth?.length === width ? colwidth : null };
+            cell.attrs = {
+                ...cell.attrs,
+                colspan: width,
+                rowspan: height,
+                colwidth: colwidth?.length === width ? colwidth : null,
+            };
             cell.entry = { type: "", ...cell.entry, ...(id !== undefined && { id }) };
             row.children.push(cell);
         }
@@ -109,13 +114,21 @@ export function completeTable(table: Draft, vocabulary: Vocabulary): void {
 }
 
 function emptyCell(type: NodeType, vocabulary: Vocabulary): Draft {
-    return { type, attrs: vocabulary.readAttrs(type) ?? {}, children: [...type.contentMatch.fillBefore(Fragment.empty, true)?.content ?? []] };
+    return {
+        type,
+        attrs: vocabulary.readAttrs(type) ?? {},
+        children: [...(type.contentMatch.fillBefore(Fragment.empty, true)?.content ?? [])],
+    };
 }
 
 /** Returns the last cell of a table that spans rows and has the ids of a stored attribute `$merged`. */
 export function mergedCell(table: Draft, { row, column }: Attributes): Draft | undefined {
-    return typeof row !== "string" || typeof column !== "string" ? undefined : drafts(table).filter(({ entry }) => entry?.id === row).flatMap(drafts)
-        .findLast((cell) => cell.entry?.id === column && rowspan(cell) > 1);
+    return typeof row !== "string" || typeof column !== "string"
+        ? undefined
+        : drafts(table)
+              .filter(({ entry }) => entry?.id === row)
+              .flatMap(drafts)
+              .findLast((cell) => cell.entry?.id === column && rowspan(cell) > 1);
 }
 
 /** Returns the indexes of the first column and row of each cell of a table, by the cell's position. */

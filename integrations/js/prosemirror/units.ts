@@ -50,21 +50,31 @@ interface Range {
 export function deletedRange(steps: readonly Step[]): Range | undefined {
     let inserted = 0;
     for (const step of steps) {
-        (step as Partial<ReplaceStep>).slice?.content.descendants((node) => void (inserted += node.isInline ? node.nodeSize : 0));
+        (step as Partial<ReplaceStep>).slice?.content.descendants(
+            (node) => void (inserted += node.isInline ? node.nodeSize : 0),
+        );
     }
     return inserted <= MAX_TYPED && steps[0] instanceof ReplaceStep ? steps[0] : undefined;
 }
 
 /** Calls a function with the stored text and attributes of each inline node. */
-export function forEachInline(vocabulary: Vocabulary, nodes: Fragment,
-    visit: (text: string, attributes: Attributes, offset: number, node: Node) => void): void {
+export function forEachInline(
+    vocabulary: Vocabulary,
+    nodes: Fragment,
+    visit: (text: string, attributes: Attributes, offset: number, node: Node) => void,
+): void {
     nodes.forEach((node, offset) => {
         const marks = writeMarks(node.marks);
         if (node.isText || node.type === vocabulary.lineBreak) {
             visit(node.text?.replaceAll("\n", LINE_BREAK) ?? LINE_BREAK, marks, offset, node);
         } else {
             const content = node.textContent !== "" && !node.isLeaf && { $text: cleanText(node.textContent) };
-            visit(MARKER, { ...marks, ...embedMarker(storedName(node.type), writeAttrs(node)), ...content }, offset, node);
+            visit(
+                MARKER,
+                { ...marks, ...embedMarker(storedName(node.type), writeAttrs(node)), ...content },
+                offset,
+                node,
+            );
         }
     });
 }
@@ -73,7 +83,12 @@ export function forEachInline(vocabulary: Vocabulary, nodes: Fragment,
 export function linesOf(nodes: Fragment, start: number): Line[] {
     const lines: Line[] = [];
     forEachLeaf(nodes, start, (node, position, path) => {
-        lines.push({ node, position, path, shared: path.filter((place, depth) => lines.at(-1)?.path[depth] === place).length });
+        lines.push({
+            node,
+            position,
+            path,
+            shared: path.filter((place, depth) => lines.at(-1)?.path[depth] === place).length,
+        });
     });
     return lines;
 }
@@ -85,30 +100,51 @@ export function linesOf(nodes: Fragment, start: number): Line[] {
  * @param deleted the result of {@link deletedRange}. A block inside it has only units for the two ends of its content, which match
  *     nothing. All between them is deleted with them
  */
-export function unitsOf(vocabulary: Vocabulary, lines: readonly Line[], untouched?: ReadonlySet<Line>, deleted?: Range): Unit[] {
+export function unitsOf(
+    vocabulary: Vocabulary,
+    lines: readonly Line[],
+    untouched?: ReadonlySet<Line>,
+    deleted?: Range,
+): Unit[] {
     const units: Unit[] = [];
     for (const line of lines) {
         const { node, position } = line;
         const add = (kind: Unit["kind"], key: string, text: string, at: number, attributes = NO_ATTRIBUTES) =>
             units.push({ kind, key, text, attributes, position: at, line, match: undefined });
         const end = position + node.nodeSize - 1;
-        if (deleted && deleted.from <= position && end < deleted.to && node.isTextblock && node.content.size > MAX_TYPED) {
+        if (
+            deleted &&
+            deleted.from <= position &&
+            end < deleted.to &&
+            node.isTextblock &&
+            node.content.size > MAX_TYPED
+        ) {
             add("start", "start", MARKER, position);
             [position + 1, end - 1].forEach((at) => add("inline", "deleted", " ", at));
             add("end", BLOCK_END, BLOCK_END, end);
         } else if (node.isTextblock) {
             add("start", "start", MARKER, position);
-            forEachInline(vocabulary, untouched?.has(line) ? Fragment.empty : node.content, (text, attributes, offset, child) => {
-                let at = position + 1 + offset;
-                for (const character of text) {
-                    if (!child.isText) {
-                        add("inline", text === MARKER ? `embed ${child.type.name}` : text, text, at, attributes);
-                    } else if (character !== MARKER) {
-                        add("inline", character, character < "\uD800" ? character : cleanText(character), at, attributes);
+            forEachInline(
+                vocabulary,
+                untouched?.has(line) ? Fragment.empty : node.content,
+                (text, attributes, offset, child) => {
+                    let at = position + 1 + offset;
+                    for (const character of text) {
+                        if (!child.isText) {
+                            add("inline", text === MARKER ? `embed ${child.type.name}` : text, text, at, attributes);
+                        } else if (character !== MARKER) {
+                            add(
+                                "inline",
+                                character,
+                                character < "\uD800" ? character : cleanText(character),
+                                at,
+                                attributes,
+                            );
+                        }
+                        at += character.length;
                     }
-                    at += character.length;
-                }
-            });
+                },
+            );
             add("end", BLOCK_END, BLOCK_END, end);
         } else if (isBlockType(node.type)) {
             add("whole", `block ${node.type.name}\n`, MARKER + BLOCK_END, position);
@@ -126,7 +162,8 @@ export function storedLines(mirror: Mirror, { start, end }: Region): Line[] {
     for (const leaf of leaves) {
         if (leaf.type) {
             lines[next++]!.stored = leaf.moved
-                ? { leaf: { ...leaf, block: leaf.moved }, offset: offsets.get(leaf.moved)!, shownAt: offset } : { leaf, offset, shownAt: offset };
+                ? { leaf: { ...leaf, block: leaf.moved }, offset: offsets.get(leaf.moved)!, shownAt: offset }
+                : { leaf, offset, shownAt: offset };
         }
         offset += leaf.block?.length ?? 0;
     }
@@ -155,7 +192,12 @@ export function storedRange({ kind, text, position, line }: Unit): readonly [num
 export function reportUnstorable({ policy }: Vocabulary, nodes: Fragment): void {
     nodes.descendants((node, _, parent) => {
         if (node.isBlock || parent?.isInline) {
-            node.marks.forEach(({ type }) => policy.report(storedName(type), `a mark ${node.isBlock ? "on a block" : "inside an inline node"} cannot be stored`));
+            node.marks.forEach(({ type }) =>
+                policy.report(
+                    storedName(type),
+                    `a mark ${node.isBlock ? "on a block" : "inside an inline node"} cannot be stored`,
+                ),
+            );
         }
         if (node.isText) {
             policy.checkText(node.text!);
@@ -178,7 +220,9 @@ function keptRanges(steps: readonly Step[]): Kept[] {
     let kept: Kept[] = [{ from: 0, to: Infinity, shift: 0 }];
     for (const step of steps) {
         const replaced: [start: number, end: number, growth: number][] = [];
-        step.getMap().forEach((start, end, newStart, newEnd) => replaced.push([start, end, newEnd - newStart - (end - start)]));
+        step.getMap().forEach((start, end, newStart, newEnd) =>
+            replaced.push([start, end, newEnd - newStart - (end - start)]),
+        );
         for (const [start, end, growth] of replaced.reverse()) {
             const rest: Kept[] = [];
             for (const { from, to, shift } of kept) {
@@ -211,7 +255,13 @@ export function untouchedLines(before: readonly Line[], after: readonly Line[], 
         }
         const { from, shift } = kept[range]!;
         const line = byPosition.get(position + shift);
-        if (from <= position && line?.node === node && stored?.leaf.block && !stored.leaf.moved && !isEmbed(stored.leaf.block)) {
+        if (
+            from <= position &&
+            line?.node === node &&
+            stored?.leaf.block &&
+            !stored.leaf.moved &&
+            !isEmbed(stored.leaf.block)
+        ) {
             untouched.add(old).add(line);
         }
     }
@@ -227,7 +277,11 @@ function pair(old: Unit, unit: Unit): void {
 }
 
 /** Calls a function for the unmatched units between matched ones, with ranges of indexes in both versions. */
-function forEachGap(before: readonly Unit[], after: readonly Unit[], visit: (i: number, iEnd: number, j: number, jEnd: number) => void): void {
+function forEachGap(
+    before: readonly Unit[],
+    after: readonly Unit[],
+    visit: (i: number, iEnd: number, j: number, jEnd: number) => void,
+): void {
     const gaps: Parameters<typeof visit>[] = [];
     for (let i = 0, j = 0; i <= before.length; i++, j++) {
         const [iStart, jStart] = [i, j];
@@ -246,8 +300,14 @@ function forEachGap(before: readonly Unit[], after: readonly Unit[], visit: (i: 
 
 /** Pairs the first blocks of cells whose contents were replaced together. Matches across them would change their columns. */
 function matchCells(before: readonly Unit[], after: readonly Unit[], kept: readonly Kept[]): void {
-    const firsts = (units: readonly Unit[]) => units.filter(({ kind, line: { path, position } }) =>
-        kind === "start" && path.length > 0 && isCell(path.at(-1)!.node.type) && path.at(-1)!.position === position - 1);
+    const firsts = (units: readonly Unit[]) =>
+        units.filter(
+            ({ kind, line: { path, position } }) =>
+                kind === "start" &&
+                path.length > 0 &&
+                isCell(path.at(-1)!.node.type) &&
+                path.at(-1)!.position === position - 1,
+        );
     const starts = new Map(firsts(after).map((unit) => [unit.position - 1, unit]));
     let range = 0;
     for (const old of firsts(before)) {
@@ -270,25 +330,42 @@ const cellOf = (line: Line | undefined) => line?.path.findLast(({ node }) => isC
  */
 function keepsMarker(units: readonly Unit[], first: number, second: number): boolean {
     const [one, other] = [units[first]!.line, units[second]!.line];
-    return (cellOf(one) ?? cellOf(units[first - 1]?.line)) !== undefined && one.path.at(-1) === other.path.at(-1) && one.node.sameMarkup(other.node);
+    return (
+        (cellOf(one) ?? cellOf(units[first - 1]?.line)) !== undefined &&
+        one.path.at(-1) === other.path.at(-1) &&
+        one.node.sameMarkup(other.node)
+    );
 }
 
 /* Returns whether a new marker for a block would have all that its stored one has. */
 function isFullyShown({ node, stored }: Line): boolean {
     const { block, entries } = stored!.leaf;
-    return block?.marker?.$block === storedName(node.type) && block.containers.length === entries.length
-        && Object.keys(block.marker).every((name) => /^\$(?:block$|in\b)/.test(name) || name.replace(/^\$(?:null)?\./, "") in node.attrs);
+    return (
+        block?.marker?.$block === storedName(node.type) &&
+        block.containers.length === entries.length &&
+        Object.keys(block.marker).every(
+            (name) => /^\$(?:block$|in\b)/.test(name) || name.replace(/^\$(?:null)?\./, "") in node.attrs,
+        )
+    );
 }
 
 /** Returns whether some new units are a line directly below a table, which for the same reason takes the marker of the next block. */
 function takesMarker(units: readonly Unit[], from: number, to: number, suggesting: boolean): boolean {
     const [{ kind, line }, next, above] = [units[from]!, units[to], cellOf(units[from - 1]?.line)];
     // A longer line may have been moved here, and then has the suggestions of its own marker.
-    return kind === "start" && units[to - 1]!.line === line && line.node.content.size <= MAX_TYPED && next?.kind === "start"
-        && above !== undefined && !line.path.includes(above) && line.path.slice(line.shared).every(({ node }) => !isCell(node.type))
-        && cellOf(line) === cellOf(next.line) && isFullyShown(next.match!.line)
+    return (
+        kind === "start" &&
+        units[to - 1]!.line === line &&
+        line.node.content.size <= MAX_TYPED &&
+        next?.kind === "start" &&
+        above !== undefined &&
+        !line.path.includes(above) &&
+        line.path.slice(line.shared).every(({ node }) => !isCell(node.type)) &&
+        cellOf(line) === cellOf(next.line) &&
+        isFullyShown(next.match!.line) &&
         // Otherwise the user would seem to suggest another format for the next block.
-        && (!suggesting || line.node.sameMarkup(next.line.node));
+        (!suggesting || line.node.sameMarkup(next.line.node))
+    );
 }
 
 /**
@@ -296,8 +373,13 @@ function takesMarker(units: readonly Unit[], from: number, to: number, suggestin
  *
  * @param review may set indexes of the latter to -1
  */
-export function matchUnits(before: readonly Unit[], after: readonly Unit[], steps: readonly Step[], suggesting: boolean,
-    review: (replaced: readonly Unit[], origins: Int32Array) => void): void {
+export function matchUnits(
+    before: readonly Unit[],
+    after: readonly Unit[],
+    steps: readonly Step[],
+    suggesting: boolean,
+    review: (replaced: readonly Unit[], origins: Int32Array) => void,
+): void {
     const kept = keptRanges(steps);
     let range = 0;
     let next = 0;
@@ -323,7 +405,10 @@ export function matchUnits(before: readonly Unit[], after: readonly Unit[], step
     forEachGap(before, after, (i, iEnd, j, jEnd) => {
         if (i < iEnd && j < jEnd) {
             const replaced = before.slice(i, iEnd);
-            const origins = commonUnits(replaced.map(({ key }) => key), after.slice(j, jEnd).map(({ key }) => key));
+            const origins = commonUnits(
+                replaced.map(({ key }) => key),
+                after.slice(j, jEnd).map(({ key }) => key),
+            );
             review(replaced, origins);
             origins.forEach((origin, k) => origin >= 0 && pair(before[i + origin]!, after[j + k]!));
         }
@@ -332,7 +417,13 @@ export function matchUnits(before: readonly Unit[], after: readonly Unit[], step
     forEachGap(before, after, (i, iEnd, j, jEnd) => {
         if (i === iEnd && after[j]!.kind === "end" && after[jEnd]?.kind === "end" && after[jEnd].match) {
             pair(after[jEnd].match, after[j]!);
-        } else if (i === iEnd && after[jEnd - 1]!.kind === "start" && after[j - 1]?.kind === "start" && after[j - 1]!.match && !keepsMarker(after, j - 1, jEnd - 1)) {
+        } else if (
+            i === iEnd &&
+            after[jEnd - 1]!.kind === "start" &&
+            after[j - 1]?.kind === "start" &&
+            after[j - 1]!.match &&
+            !keepsMarker(after, j - 1, jEnd - 1)
+        ) {
             pair(after[j - 1]!.match!, after[jEnd - 1]!);
         }
     });

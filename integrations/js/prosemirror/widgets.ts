@@ -15,7 +15,8 @@ export const startsComposition = (view: EditorView, event: KeyboardEvent): boole
 
 export const styleCodeBlocks = (view: EditorView): void => addStyle(view, RULE);
 
-const cursorsAtSelection = ({ state }: EditorView) => key.getState(state)?.cursors.find(state.selection.from, state.selection.to) ?? [];
+const cursorsAtSelection = ({ state }: EditorView) =>
+    key.getState(state)?.cursors.find(state.selection.from, state.selection.to) ?? [];
 
 /** Returns handlers that take carets out of the way of a composition, which would otherwise end after its first letter. */
 export function compositionHandlers(connection: () => Connection | undefined): EditorProps["handleDOMEvents"] {

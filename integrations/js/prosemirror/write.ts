@@ -2,7 +2,16 @@
 
 import type { Node } from "prosemirror-model";
 import { ReplaceStep, type Step } from "prosemirror-transform";
-import { blockMarker, cleanText, isEmbed, MARKER, NO_ATTRIBUTES, NULL_PREFIX, type Enclosure, type Span } from "../internal/blocks.js";
+import {
+    blockMarker,
+    cleanText,
+    isEmbed,
+    MARKER,
+    NO_ATTRIBUTES,
+    NULL_PREFIX,
+    type Enclosure,
+    type Span,
+} from "../internal/blocks.js";
 import { withCellKey } from "../internal/cells.js";
 import { consumed } from "../internal/edits.js";
 import { randomId } from "../internal/hash.js";
@@ -10,14 +19,33 @@ import { difference, membersOf, sameJson } from "../internal/json.js";
 import { combined, storedChanges, storedLike, TEXT_STYLE } from "../internal/parts.js";
 import { existenceTags, formatTags } from "../suggestions/inherited.js";
 import type { Attributes, Edit, JsonValue } from "../thalweg-local.js";
-import { containersOfLines, inheritedEntries, keptRows, mergedCells, storedEntries, withUnknown } from "./containers.js";
+import {
+    containersOfLines,
+    inheritedEntries,
+    keptRows,
+    mergedCells,
+    storedEntries,
+    withUnknown,
+} from "./containers.js";
 import { linkModels, withLinkAt } from "./links.js";
 import { markerLength, type Mirror, type Region, type Revision } from "./mirror.js";
 import { dropChanceMatches, movedUnits, taggedUnits, type Paste } from "./moves.js";
 import { readInline } from "./read.js";
 import { storedName, writeAttrs, type Vocabulary } from "./schema.js";
 import { spanAt } from "./spans.js";
-import { deletedRange, forEachInline, linesOf, matchUnits, reportUnstorable, storedLines, storedRange, unitsOf, untouchedLines, type Line, type Unit } from "./units.js";
+import {
+    deletedRange,
+    forEachInline,
+    linesOf,
+    matchUnits,
+    reportUnstorable,
+    storedLines,
+    storedRange,
+    unitsOf,
+    untouchedLines,
+    type Line,
+    type Unit,
+} from "./units.js";
 
 /**
  * Translates typing and deleting inside a block, and lets the mirror adopt it.
@@ -28,22 +56,44 @@ export function writeSimple(mirror: Mirror, step: Step, doc: Node): Edit[] | und
     if (!(step instanceof ReplaceStep) || step.slice.openStart > 0 || step.slice.openEnd > 0) {
         return undefined;
     }
-    const { from, to, slice: { content } } = step;
+    const {
+        from,
+        to,
+        slice: { content },
+    } = step;
     const at = mirror.leafAt(from);
     const leaf = mirror.leaves[at.index]!;
     const index = from - at.position - leaf.lead - 1;
     const growth = content.size - (to - from);
-    if (index < 0 || index + to - from > leaf.size - 2 || !mirror.isSimple(leaf, growth)
-        || splitsPair(leaf.block!.content, index) || splitsPair(leaf.block!.content, index + to - from)) {
+    if (
+        index < 0 ||
+        index + to - from > leaf.size - 2 ||
+        !mirror.isSimple(leaf, growth) ||
+        splitsPair(leaf.block!.content, index) ||
+        splitsPair(leaf.block!.content, index + to - from)
+    ) {
         return undefined;
     }
     const inserted: Span[] = [];
     forEachInline(mirror.vocabulary, content, (text, attributes) => {
-        const linked = withLinkAt(mirror.vocabulary, attributes, leaf.block!.content, to > from ? [index, index - 1, index + to - from] : [index - 1, index]);
-        const stored = storedLike(withCellKey(linked, leaf.block!.containers), spanAt(leaf.block!.content, index - 1)?.attributes);
-        inserted.push(stored === NO_ATTRIBUTES ? { insert: cleanText(text) } : { insert: cleanText(text), attributes: stored });
+        const linked = withLinkAt(
+            mirror.vocabulary,
+            attributes,
+            leaf.block!.content,
+            to > from ? [index, index - 1, index + to - from] : [index - 1, index],
+        );
+        const stored = storedLike(
+            withCellKey(linked, leaf.block!.containers),
+            spanAt(leaf.block!.content, index - 1)?.attributes,
+        );
+        inserted.push(
+            stored === NO_ATTRIBUTES ? { insert: cleanText(text) } : { insert: cleanText(text), attributes: stored },
+        );
     });
-    if (inserted.some(({ insert }) => insert === "") || !readInline(mirror.vocabulary, leaf.type!, inserted).nodes.eq(content)) {
+    if (
+        inserted.some(({ insert }) => insert === "") ||
+        !readInline(mirror.vocabulary, leaf.type!, inserted).nodes.eq(content)
+    ) {
         return undefined;
     }
     const edits = to > from ? [...inserted, { delete: to - from }] : inserted;
@@ -77,7 +127,9 @@ class EditList {
     build(): Edit[] {
         const edits: Edit[] = [];
         let offset = this.start;
-        for (const { at, edit } of this.#placed.sort((one, other) => one.at - other.at || consumed(one.edit) - consumed(other.edit))) {
+        for (const { at, edit } of this.#placed.sort(
+            (one, other) => one.at - other.at || consumed(one.edit) - consumed(other.edit),
+        )) {
             if (at > offset) {
                 edits.push({ retain: at - offset });
             }
@@ -110,7 +162,8 @@ class EditList {
      * @param source the stored attributes that a moved unit had, if it was part of a suggestion
      */
     insertUnit({ kind, text, attributes }: Unit, marker: Attributes | undefined, source?: Attributes): void {
-        const tagged = (own: Attributes) => (source ? { ...own, ...existenceTags(source), ...formatTags(source, own) } : own);
+        const tagged = (own: Attributes) =>
+            source ? { ...own, ...existenceTags(source), ...formatTags(source, own) } : own;
         if (marker) {
             this.insert(MARKER, tagged(withoutNulls(marker)));
         }
@@ -129,7 +182,9 @@ function joined(one: Edit, other: Edit): Edit | undefined {
     if ("insert" in one && "insert" in other && sameJson(one.attributes, other.attributes)) {
         return { ...one, insert: one.insert + other.insert };
     }
-    return "retain" in one && "retain" in other && sameJson(one.attributes, other.attributes) ? { ...one, retain: one.retain + other.retain } : undefined;
+    return "retain" in one && "retain" in other && sameJson(one.attributes, other.attributes)
+        ? { ...one, retain: one.retain + other.retain }
+        : undefined;
 }
 
 function withoutNulls(attributes: Attributes): Attributes {
@@ -139,7 +194,8 @@ function withoutNulls(attributes: Attributes): Attributes {
 const hasMarker = ({ kind }: Unit) => kind === "start" || kind === "whole";
 
 /* Whether a block is in exactly the containers of the one before it. */
-const continues = ({ shared, path }: Line, previous: Line | undefined) => shared === path.length && shared === (previous?.path.length ?? 0);
+const continues = ({ shared, path }: Line, previous: Line | undefined) =>
+    shared === path.length && shared === (previous?.path.length ?? 0);
 
 function markerOf({ node }: Line, containers?: readonly Enclosure[]): Attributes {
     return blockMarker(storedName(node.type), writeAttrs(node), containers);
@@ -174,16 +230,28 @@ class Comparison {
     /** Whether content has been moved. */
     readonly moves: boolean;
 
-    constructor(mirror: Mirror, private readonly region: Region, doc: Node, end: number, steps: readonly Step[], { contents, paste, suggesting }: Suggested) {
+    constructor(
+        mirror: Mirror,
+        private readonly region: Region,
+        doc: Node,
+        end: number,
+        steps: readonly Step[],
+        { contents, paste, suggesting }: Suggested,
+    ) {
         const { start } = region;
         this.#vocabulary = mirror.vocabulary;
-        const [oldLines, newLines] = [storedLines(mirror, region), linesOf(doc.content.cut(start.position, end), start.position)];
+        const [oldLines, newLines] = [
+            storedLines(mirror, region),
+            linesOf(doc.content.cut(start.position, end), start.position),
+        ];
         const untouched = untouchedLines(oldLines, newLines, steps);
         const before = { lines: oldLines, units: unitsOf(mirror.vocabulary, oldLines, untouched, deletedRange(steps)) };
         const after = { lines: newLines, units: unitsOf(mirror.vocabulary, newLines, untouched) };
         this.displaced = before.lines.filter(({ stored }) => stored!.leaf.moved);
-        const tagged = this.#tagged = taggedUnits(region, before.units, contents(start.offset, region.end.offset));
-        matchUnits(before.units, after.units, steps, suggesting, (replaced, origins) => dropChanceMatches(replaced, origins, tagged, paste));
+        const tagged = (this.#tagged = taggedUnits(region, before.units, contents(start.offset, region.end.offset)));
+        matchUnits(before.units, after.units, steps, suggesting, (replaced, origins) =>
+            dropChanceMatches(replaced, origins, tagged, paste),
+        );
         const moved = movedUnits({ units: before.units, tagged }, after.units, paste);
         for (const [unit, old] of moved) {
             const stored = (paste?.source?.tagged ?? tagged).get(old);
@@ -196,7 +264,10 @@ class Comparison {
         this.#after = after.units;
         this.#linkModels = linkModels(before.units, after.units);
         const entries = inheritedEntries(after.lines, randomId, randomId, keptRows(before.lines, after.lines, steps));
-        this.#containers = new Map([...containersOfLines(before.lines, storedEntries(before.lines)), ...containersOfLines(after.lines, entries)]);
+        this.#containers = new Map([
+            ...containersOfLines(before.lines, storedEntries(before.lines)),
+            ...containersOfLines(after.lines, entries),
+        ]);
         this.#merged = mergedCells(before.units, after.lines, entries);
     }
 
@@ -219,14 +290,21 @@ class Comparison {
         const insert = (unit: Unit, like: Line | undefined, old?: Unit) => {
             begun = hasMarker(unit) ? unit.line : begun;
             const linked = this.#withStoredLink(unit, unit.attributes);
-            const attributes = unit.kind === "inline" && unit.line !== begun ? withCellKey(linked, this.#containers.get(unit.line)!) : linked;
-            edits.insertUnit({ ...unit, attributes }, hasMarker(unit) ? this.#marker(unit.line, like, old !== undefined) : undefined, this.#tagged.get(old ?? unit));
+            const attributes =
+                unit.kind === "inline" && unit.line !== begun
+                    ? withCellKey(linked, this.#containers.get(unit.line)!)
+                    : linked;
+            edits.insertUnit(
+                { ...unit, attributes },
+                hasMarker(unit) ? this.#marker(unit.line, like, old !== undefined) : undefined,
+                this.#tagged.get(old ?? unit),
+            );
         };
         const deleteUntil = (match: Unit | undefined) => {
             for (const first = next; next < before.length && before[next] !== match; next++) {
                 const [from, to] = rangeOf(before[next]!);
                 // Hidden characters between deleted ones are deleted, too.
-                if (next === first || !isOrdered && hasMarker(before[next]!)) {
+                if (next === first || (!isOrdered && hasMarker(before[next]!))) {
                     edits.offset = from;
                 }
                 edits.deleteTo(to);
@@ -249,7 +327,9 @@ class Comparison {
                 edits.deleteTo(to);
                 insert(unit, old.line, old);
             } else if (from < to) {
-                const changed = hasMarker(unit) ? this.#changedMarker(old.line, unit.line, repair) : this.#changedInline(old, unit);
+                const changed = hasMarker(unit)
+                    ? this.#changedMarker(old.line, unit.line, repair)
+                    : this.#changedInline(old, unit);
                 if (changed && Object.keys(changed).length > 0) {
                     edits.add({ retain: hasMarker(unit) ? 1 : to - from, attributes: changed });
                 }
@@ -272,7 +352,8 @@ class Comparison {
     /* Whether a unit that is only shown can stay so. */
     #remainsImplied(old: Unit, { kind, line }: Unit): boolean {
         const { node, stored } = old.line;
-        const sameMarker = node.sameMarkup(line.node) && sameJson(this.#containers.get(old.line), this.#containers.get(line));
+        const sameMarker =
+            node.sameMarkup(line.node) && sameJson(this.#containers.get(old.line), this.#containers.get(line));
         return stored!.leaf.block ? kind === "end" || sameMarker : sameMarker && node.content.eq(line.node.content);
     }
 
@@ -293,17 +374,26 @@ class Comparison {
         }
         if (old.node.type !== line.node.type) {
             // Attributes that were hidden must not appear in the new type.
-            for (const name of Object.keys(line.node.type.spec.attrs ?? {}).flatMap((attr) => [`$.${attr}`, NULL_PREFIX + attr])) {
+            for (const name of Object.keys(line.node.type.spec.attrs ?? {}).flatMap((attr) => [
+                `$.${attr}`,
+                NULL_PREFIX + attr,
+            ])) {
                 if (name in stored && !(name in wanted)) {
                     changed[name] = null;
                 }
             }
             // Nor may declining a suggested default value bring back an attribute that the new type lacks.
-            for (const attr of Object.keys(old.node.attrs).filter((name) => !(name in line.node.attrs) && `$format:$.${name}` in stored)) {
+            for (const attr of Object.keys(old.node.attrs).filter(
+                (name) => !(name in line.node.attrs) && `$format:$.${name}` in stored,
+            )) {
                 changed[`$.${attr}`] = null;
             }
         }
-        if (!isEmbed(old.stored!.leaf.block) && (repair || !sameJson(this.#containers.get(old), this.#containers.get(line))) && !sameJson(combined(stored).$in, wanted.$in)) {
+        if (
+            !isEmbed(old.stored!.leaf.block) &&
+            (repair || !sameJson(this.#containers.get(old), this.#containers.get(line))) &&
+            !sameJson(combined(stored).$in, wanted.$in)
+        ) {
             changed.$in = wanted.$in ?? null;
         }
         if (this.#merged.has(line)) {
@@ -325,7 +415,12 @@ class Comparison {
         // Another program may have stored a removed mark under another key.
         for (const name of Object.keys(stored).filter((key) => !key.startsWith("$") && !(key in unit.attributes))) {
             const mark = this.#vocabulary.readMark(name, stored[name]);
-            if (mark && Object.keys(changed).some((key) => changed[key] === null && this.#vocabulary.readMark(key, old.attributes[key])?.eq(mark))) {
+            if (
+                mark &&
+                Object.keys(changed).some(
+                    (key) => changed[key] === null && this.#vocabulary.readMark(key, old.attributes[key])?.eq(mark),
+                )
+            ) {
                 changed[name] = null;
             }
         }
@@ -341,13 +436,18 @@ class Comparison {
 
 function storedAttributes(old: Unit): Attributes {
     const { leaf, offset } = old.line.stored!;
-    return spanAt(leaf.block?.content ?? [], storedRange(old)[0] - offset - markerLength(leaf))?.attributes ?? NO_ATTRIBUTES;
+    return (
+        spanAt(leaf.block?.content ?? [], storedRange(old)[0] - offset - markerLength(leaf))?.attributes ??
+        NO_ATTRIBUTES
+    );
 }
 
 /** Returns a changed mark with the stored attributes that the editor has not shown. Only styles outlive their mark. */
 function withHidden(name: string, mark: JsonValue, shown: Attributes, stored: Attributes): JsonValue {
     const hidden = Object.entries(stored).filter(([attr]) => !Object.hasOwn(shown, attr));
-    return hidden.length === 0 || mark === null && name !== TEXT_STYLE ? mark : { ...Object.fromEntries(hidden), ...membersOf(mark) };
+    return hidden.length === 0 || (mark === null && name !== TEXT_STYLE)
+        ? mark
+        : { ...Object.fromEntries(hidden), ...membersOf(mark) };
 }
 
 /**
@@ -355,7 +455,12 @@ function withHidden(name: string, mark: JsonValue, shown: Attributes, stored: At
  *
  * @returns the edits, and what the mirror reads after them, which `exact` tells to be the editor's document
  */
-export function write(mirror: Mirror, steps: readonly Step[], doc: Node, suggested: Suggested): { edits: Edit[]; revision: Revision; exact: boolean; moves: boolean } {
+export function write(
+    mirror: Mirror,
+    steps: readonly Step[],
+    doc: Node,
+    suggested: Suggested,
+): { edits: Edit[]; revision: Revision; exact: boolean; moves: boolean } {
     const old = mirror.doc;
     const common = Math.min(old.childCount, doc.childCount);
     let [first, from, last, to] = [0, 0, 0, old.content.size];
@@ -389,8 +494,13 @@ export function contentsOf(vocabulary: Vocabulary, doc: Node): Edit[] {
     const units = unitsOf(vocabulary, lines);
     reportUnstorable(vocabulary, doc.content);
     let ids = 0;
-    const containers = containersOfLines(lines, inheritedEntries(lines, () => `i${++ids}`));
+    const containers = containersOfLines(
+        lines,
+        inheritedEntries(lines, () => `i${++ids}`),
+    );
     const edits = new EditList(0);
-    units.forEach((unit) => edits.insertUnit(unit, hasMarker(unit) ? markerOf(unit.line, containers.get(unit.line)) : undefined));
+    units.forEach((unit) =>
+        edits.insertUnit(unit, hasMarker(unit) ? markerOf(unit.line, containers.get(unit.line)) : undefined),
+    );
     return edits.build();
 }

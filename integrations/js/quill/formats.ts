@@ -25,11 +25,40 @@ export interface Registry {
 
 /** The names that Quill itself uses. Other formats are the application's, and are stored under their own names. */
 export const QUILL_NAMES: ReadonlySet<string> = new Set([
-    "align", "background", "block", "blockquote", "break", "code-block", "code-token", "color", "cursor", "direction", "font",
-    "header", "image", "indent", "inline", "link", "list", "script", "size", "table", "text", "video", PLACEHOLDER,
+    "align",
+    "background",
+    "block",
+    "blockquote",
+    "break",
+    "code-block",
+    "code-token",
+    "color",
+    "cursor",
+    "direction",
+    "font",
+    "header",
+    "image",
+    "indent",
+    "inline",
+    "link",
+    "list",
+    "script",
+    "size",
+    "table",
+    "text",
+    "video",
+    PLACEHOLDER,
 ]);
-const TEXT_STYLES = new Map([["color", "color"], ["background", "backgroundColor"], ["font", "fontFamily"], ["size", "fontSize"]]);
-const SCRIPTS = new Map([["subscript", "sub"], ["superscript", "super"]]);
+const TEXT_STYLES = new Map([
+    ["color", "color"],
+    ["background", "backgroundColor"],
+    ["font", "fontFamily"],
+    ["size", "fontSize"],
+]);
+const SCRIPTS = new Map([
+    ["subscript", "sub"],
+    ["superscript", "super"],
+]);
 const IMAGE_FORMATS = ["alt", "width", "height"];
 
 /** Returns attributes with one replaced, or without it if the value is undefined. */
@@ -39,7 +68,11 @@ export function withAttribute(attributes: Attributes, name: string, value: JsonV
 }
 
 /** Returns the formats that the editor accepts, as it reports them. */
-export function accepted(wanted: Iterable<readonly [string, JsonValue | undefined]>, scope: "inline" | "line", registry: Registry): Formats {
+export function accepted(
+    wanted: Iterable<readonly [string, JsonValue | undefined]>,
+    scope: "inline" | "line",
+    registry: Registry,
+): Formats {
     const formats: Record<string, JsonValue> = {};
     for (const [name, value] of wanted) {
         const reported = value ? registry.format(name, value, scope) : undefined;
@@ -60,10 +93,16 @@ export function inlineFormats(attributes: Attributes, registry: Registry): Forma
         }
         const attrs: Attributes = mark === true ? {} : mark;
         if (name === "link") {
-            wanted.push([name, attrs.href && registry.policy.acceptsUrl(name, "href", attrs.href, "link") ? attrs.href : undefined]);
+            wanted.push([
+                name,
+                attrs.href && registry.policy.acceptsUrl(name, "href", attrs.href, "link") ? attrs.href : undefined,
+            ]);
         } else if (name === "textStyle") {
-            TEXT_STYLES.forEach((key, format) => wanted.push([format, typeof attrs[key] === "string" ? attrs[key] : undefined]));
-            Object.keys(attrs).filter((key) => attrs[key] && ![...TEXT_STYLES.values()].includes(key))
+            TEXT_STYLES.forEach((key, format) =>
+                wanted.push([format, typeof attrs[key] === "string" ? attrs[key] : undefined]),
+            );
+            Object.keys(attrs)
+                .filter((key) => attrs[key] && ![...TEXT_STYLES.values()].includes(key))
                 .forEach((key) => registry.policy.report(`${name}.${key}`, "Quill lacks this format"));
         } else if (SCRIPTS.has(name)) {
             wanted.push(["script", SCRIPTS.get(name)]);
@@ -93,7 +132,11 @@ export function changeMarks(attributes: Attributes, before: Formats, after: Form
         } else if (name === "script") {
             SCRIPTS.forEach((script, mark) => (marks = withAttribute(marks, mark, value === script || undefined)));
         } else if (IMAGE_FORMATS.includes(name) && (marks.$embed ?? marks.$block) === "image") {
-            marks = withAttribute(marks, `$.${name}`, name !== "alt" && /^\d{1,9}$/.test(String(value)) ? Number(value) : value);
+            marks = withAttribute(
+                marks,
+                `$.${name}`,
+                name !== "alt" && /^\d{1,9}$/.test(String(value)) ? Number(value) : value,
+            );
         } else if (!QUILL_NAMES.has(name) && !name.startsWith("$")) {
             marks = withAttribute(marks, name, value === true || value === undefined ? value : { value });
         }
@@ -106,10 +149,19 @@ export function embedOf(marker: Attributes, registry: Registry): { value: Attrib
     const type = typeof marker.$block === "string" ? marker.$block : marker.$embed;
     const formats = typeof marker.$block === "string" ? {} : inlineFormats(marker, registry);
     const source = marker["$.src"];
-    if (type === "image" && source && registry.policy.acceptsUrl(type, "src", source, "image") && registry.hasEmbed(type, source)) {
-        const sizes = IMAGE_FORMATS.map((name) => [name, marker[`$.${name}`]] as const)
-            .filter(([, value]) => value && (typeof value === "string" || typeof value === "number"));
-        return { value: { image: source }, formats: { ...formats, ...Object.fromEntries(sizes.map(([name, value]) => [name, String(value)])) } };
+    if (
+        type === "image" &&
+        source &&
+        registry.policy.acceptsUrl(type, "src", source, "image") &&
+        registry.hasEmbed(type, source)
+    ) {
+        const sizes = IMAGE_FORMATS.map((name) => [name, marker[`$.${name}`]] as const).filter(
+            ([, value]) => value && (typeof value === "string" || typeof value === "number"),
+        );
+        return {
+            value: { image: source },
+            formats: { ...formats, ...Object.fromEntries(sizes.map(([name, value]) => [name, String(value)])) },
+        };
     }
     const value = marker["$.value"];
     if (typeof type === "string" && !QUILL_NAMES.has(type) && value !== undefined && registry.hasEmbed(type, value)) {
@@ -144,6 +196,7 @@ export function spanOf(embed: Attributes): Span | undefined {
         return { insert: LINE_BREAK };
     }
     // It may have been pasted from anywhere.
-    const valid = isObject(value) && (value.$block === undefined ? typeof value.$embed === "string" : isLeaf(value.$block));
+    const valid =
+        isObject(value) && (value.$block === undefined ? typeof value.$embed === "string" : isLeaf(value.$block));
     return valid ? { insert: MARKER, attributes: objectOf(value) } : undefined;
 }

@@ -12,8 +12,19 @@ import { isInsideItem } from "./line-formats.js";
 import { Overlay } from "./overlay.js";
 import { registryOf } from "./registry.js";
 import {
-    EMPTY, View, appendDifference, changedRange, insertUnits, shownLength, storedLength, sum, unitsOf, unitsOfDelta,
-    type Delta, type DeltaClass, type Section,
+    EMPTY,
+    View,
+    appendDifference,
+    changedRange,
+    insertUnits,
+    shownLength,
+    storedLength,
+    sum,
+    unitsOf,
+    unitsOfDelta,
+    type Delta,
+    type DeltaClass,
+    type Section,
 } from "./view.js";
 import { editsOf } from "./write.js";
 
@@ -64,7 +75,9 @@ const connected = new WeakSet<Quill>();
  */
 export function collaboration(quill: Quill, options: BindingOptions): Collaboration {
     if (connected.has(quill)) {
-        throw Object.assign(new Error("this editor is connected to a text already; call destroy() first"), { code: "state" });
+        throw Object.assign(new Error("this editor is connected to a text already; call destroy() first"), {
+            code: "state",
+        });
     }
     return new Connection(quill, options);
 }
@@ -78,17 +91,28 @@ export function collaboration(quill: Quill, options: BindingOptions): Collaborat
  * @param content a delta of insertions, as `quill.getContents()` and `quill.clipboard.convert({ html })` return it
  * @returns whether the text has changed
  */
-export function setInitialContent(text: { collaborative(): CollaborativeText }, content: readonly Op[] | { readonly ops: readonly Op[] },
-    options?: ContentOptions): boolean {
+export function setInitialContent(
+    text: { collaborative(): CollaborativeText },
+    content: readonly Op[] | { readonly ops: readonly Op[] },
+    options?: ContentOptions,
+): boolean {
     const ops = "ops" in content ? content.ops : content;
     const other = ops.find(({ insert }) => insert === undefined);
     if (other) {
-        throw Object.assign(new TypeError(`initial content must consist of insertions, but has ${JSON.stringify(other)}`), { code: "argument" });
+        throw Object.assign(
+            new TypeError(`initial content must consist of insertions, but has ${JSON.stringify(other)}`),
+            { code: "argument" },
+        );
     }
     const registry: Registry = {
-        policy: new Policy(options), format: (_name, value) => value, hasEmbed: () => true, isBlockEmbed: (name) => name === "video",
+        policy: new Policy(options),
+        format: (_name, value) => value,
+        hasEmbed: () => true,
+        isBlockEmbed: (name) => name === "video",
     };
-    const inserted = ops.map((op) => (typeof op.insert === "string" ? { ...op, insert: op.insert.replace(/\r\n?/g, BLOCK_END) } : op));
+    const inserted = ops.map((op) =>
+        typeof op.insert === "string" ? { ...op, insert: op.insert.replace(/\r\n?/g, BLOCK_END) } : op,
+    );
     return initializeText(text, ops.length === 0 ? [] : editsOf([EMPTY], [], [...inserted, { delete: 1 }], registry));
 }
 
@@ -111,7 +135,10 @@ class Connection implements Collaboration {
         keepRaw(this);
     }
 
-    constructor(private readonly quill: Quill, options: BindingOptions) {
+    constructor(
+        private readonly quill: Quill,
+        options: BindingOptions,
+    ) {
         this.#Delta = (quill.constructor as typeof Quill).import("delta") as unknown as DeltaClass;
         this.#registry = registryOf(quill, new Policy(options));
         this.#view = new View(this.#Delta);
@@ -120,7 +147,10 @@ class Connection implements Collaboration {
             dom: quill.root,
             policy: this.#registry.policy,
             changed: (changes) => {
-                this.#missing = changes.reduce((missing, edits) => missing.compose(new this.#Delta([...edits])), this.#missing);
+                this.#missing = changes.reduce(
+                    (missing, edits) => missing.compose(new this.#Delta([...edits])),
+                    this.#missing,
+                );
                 this.#catchUp();
             },
             selection: () => this.#selection(),
@@ -133,14 +163,23 @@ class Connection implements Collaboration {
             readOnlyChanged: () => this.#followRights(),
             focus: () => quill.focus({ preventScroll: true }),
         });
-        this.#overlay = new Overlay(quill, () => (this.#composing ? undefined : this.#binding.cursors()
-            .map((cursor) => ({ ...cursor, anchor: this.#view.index(cursor.anchor), head: this.#view.index(cursor.head) }))));
+        this.#overlay = new Overlay(quill, () =>
+            this.#composing
+                ? undefined
+                : this.#binding.cursors().map((cursor) => ({
+                      ...cursor,
+                      anchor: this.#view.index(cursor.anchor),
+                      head: this.#view.index(cursor.head),
+                  })),
+        );
         connected.add(quill);
         this.#replaceHistory();
         this.#followRights();
         quill.update();
         // Unlike text-change, this event includes silent changes.
-        this.#on("editor-change", (event, change, _before, source) => this.#editorChanged(event === "text-change" ? change : undefined, source));
+        this.#on("editor-change", (event, change, _before, source) =>
+            this.#editorChanged(event === "text-change" ? change : undefined, source),
+        );
         this.#on("composition-start", () => (this.#composing = true));
         this.#on("composition-end", () => {
             this.#composing = false;
@@ -148,7 +187,9 @@ class Connection implements Collaboration {
             this.#overlay.update();
         });
         this.#view.load(this.#binding.load());
-        this.#show(() => quill.setContents(insertUnits(new this.#Delta(), unitsOf(this.#view.blocks, this.#registry)), "api"));
+        this.#show(() =>
+            quill.setContents(insertUnits(new this.#Delta(), unitsOf(this.#view.blocks, this.#registry)), "api"),
+        );
     }
 
     get canUndo(): boolean {
@@ -210,8 +251,11 @@ class Connection implements Collaboration {
     #affectedBy(change: Delta): Section {
         const { blocks } = this.#view;
         const { head, tail } = this.#view.around(...changedRange(change.ops), shownLength);
-        const typing = head + tail === blocks.length - 1
-            && change.ops.every((op) => (op.insert === undefined ? !op.attributes : !String(op.insert).includes(BLOCK_END)));
+        const typing =
+            head + tail === blocks.length - 1 &&
+            change.ops.every((op) =>
+                op.insert === undefined ? !op.attributes : !String(op.insert).includes(BLOCK_END),
+            );
         let end = blocks.length - tail;
         while (!typing && end < blocks.length && isInsideItem(blocks[end]!)) {
             end++;
@@ -225,10 +269,13 @@ class Connection implements Collaboration {
         this.#writing = true;
         try {
             const ops = change.slice(sum(view.blocks, shownLength, 0, section.head)).ops;
-            const edits = this.#binding.readOnly ? []
+            const edits = this.#binding.readOnly
+                ? []
                 : editsOf(view.slice(section), view.blocks[section.head - 1]?.containers ?? [], ops, this.#registry);
             if (edits.length > 0) {
-                const own = new this.#Delta().retain(sum(view.blocks, storedLength, 0, section.head)).concat(new this.#Delta(edits));
+                const own = new this.#Delta()
+                    .retain(sum(view.blocks, storedLength, 0, section.head))
+                    .concat(new this.#Delta(edits));
                 const missing = this.#missing;
                 this.#missing = own.transform(missing, true);
                 const { head, tail } = view.apply(own.ops as Edit[]).section;
@@ -265,7 +312,10 @@ class Connection implements Collaboration {
         const { section, replaced } = view.apply(missing.ops as Edit[]);
         const moved = newPositions(missing.slice(sum(view.blocks, storedLength, 0, section.head)).ops);
         const blocks = view.blocks;
-        this.#update(section, unitsOf(replaced, this.#registry).map(({ at }) => (at === undefined ? at : moved(at))));
+        this.#update(
+            section,
+            unitsOf(replaced, this.#registry).map(({ at }) => (at === undefined ? at : moved(at))),
+        );
         // Quill's own mapping cannot tell a line feed that ends the user's block from one that ends a new block before it.
         if (view.blocks === blocks) {
             const wanted = { index: view.index(from), length: Math.max(0, view.index(to) - view.index(from)) };
@@ -290,8 +340,9 @@ class Connection implements Collaboration {
         const wanted = unitsOf(this.#view.slice(section), this.#registry);
         // Quill applies some changes only in part, such as text with formats in a line that was code.
         for (const known of [positions, []]) {
-            const shown = unitsOfDelta(this.quill.getContents(index, this.quill.getLength() - index - following).ops)
-                .map(({ value, formats }, i) => ({ value, formats, at: known[i] }));
+            const shown = unitsOfDelta(
+                this.quill.getContents(index, this.quill.getLength() - index - following).ops,
+            ).map(({ value, formats }, i) => ({ value, formats, at: known[i] }));
             const change = appendDifference(new this.#Delta().retain(index), shown, wanted);
             if (change.ops.length === 0) {
                 break;

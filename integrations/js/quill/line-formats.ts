@@ -12,8 +12,14 @@ const ITEMS = new Set(["listItem", "taskItem"]);
 const QUOTE = "blockquote";
 const SHOWN = new Set(["paragraph", "heading", "codeBlock", QUOTE, ...LISTS, ...ITEMS]);
 /* The attributes that are shown as the value of a block's format. */
-const OWN_ATTRS = new Map([["heading", "level"], ["codeBlock", "language"]]);
-const ATTRS = new Map([["align", "textAlign"], ["direction", "dir"]]);
+const OWN_ATTRS = new Map([
+    ["heading", "level"],
+    ["codeBlock", "language"],
+]);
+const ATTRS = new Map([
+    ["align", "textAlign"],
+    ["direction", "dir"],
+]);
 
 /** A list, its item, and the quotes in that. */
 type Level = readonly [list: Enclosure, item: Enclosure, ...quotes: Enclosure[]];
@@ -55,11 +61,16 @@ function listOf([list, item]: Level): string {
 export function lineFormats({ type, attrs, containers }: Block, registry: Registry): Formats {
     const { outer, levels } = nestingOf(containers);
     const level = levels.at(-1);
-    for (const name of [...outer.map((container) => container.type), type].filter((each) => !SHOWN.has(each) && !isLeaf(each))) {
+    for (const name of [...outer.map((container) => container.type), type].filter(
+        (each) => !SHOWN.has(each) && !isLeaf(each),
+    )) {
         registry.policy.report(name, "Quill shows its content as paragraphs");
     }
-    const wanted = new Map<string, JsonValue | undefined>(Object.entries(isLeaf(type) ? {} : attrs)
-        .filter(([name]) => !QUILL_NAMES.has(name) && name !== OWN_ATTRS.get(type) && ![...ATTRS.values()].includes(name)));
+    const wanted = new Map<string, JsonValue | undefined>(
+        Object.entries(isLeaf(type) ? {} : attrs).filter(
+            ([name]) => !QUILL_NAMES.has(name) && name !== OWN_ATTRS.get(type) && ![...ATTRS.values()].includes(name),
+        ),
+    );
     let indent = levels.length + (Number.isInteger(attrs.indent) ? Math.max(0, attrs.indent as number) : 0);
     if (type === "codeBlock") {
         wanted.set("code-block", (typeof attrs.language === "string" && attrs.language) || true);
@@ -79,7 +90,8 @@ export function lineFormats({ type, attrs, containers }: Block, registry: Regist
 function levelFor(list: JsonValue, old: Level | undefined): Level {
     const task = list === "checked" || list === "unchecked";
     const type = task ? "taskList" : list === "ordered" ? "orderedList" : "bulletList";
-    const [outer, item, ...quotes]: Level = old?.[0].type === type ? old : [{ type }, { type: task ? "taskItem" : "listItem" }];
+    const [outer, item, ...quotes]: Level =
+        old?.[0].type === type ? old : [{ type }, { type: task ? "taskItem" : "listItem" }];
     if (!task || list === listOf([outer, item])) {
         return [outer, { ...item, first: true }, ...quotes];
     }
@@ -105,10 +117,16 @@ function below(previous: Nesting, { outer, levels }: Nesting): Level[] {
  * @param previous the containers of the block before it
  * @returns the marker without a change of `$in`, and the containers
  */
-export function changeLine(marker: Attributes, containers: readonly Enclosure[], before: Formats, after: Formats,
-    previous: readonly Enclosure[]): { marker: Attributes; containers: Enclosure[] } {
+export function changeLine(
+    marker: Attributes,
+    containers: readonly Enclosure[],
+    before: Formats,
+    after: Formats,
+    previous: readonly Enclosure[],
+): { marker: Attributes; containers: Enclosure[] } {
     const changed = new Set(differing(before, after));
-    const set = (name: string, value: JsonValue | undefined) => (marker = withAttribute(marker, name, value || undefined));
+    const set = (name: string, value: JsonValue | undefined) =>
+        (marker = withAttribute(marker, name, value || undefined));
     if ((changed.has("header") || changed.has("code-block")) && !isLeaf(marker.$block)) {
         const { header, "code-block": code } = after;
         set("$block", code ? "codeBlock" : header ? "heading" : "paragraph");
@@ -137,6 +155,7 @@ export function changeLine(marker: Attributes, containers: readonly Enclosure[],
     if (moved) {
         set("$.indent", !after.list && indent - levels.length);
     }
-    const quote = changed.has(QUOTE) && after[QUOTE] && !containers.some(({ type }) => type === QUOTE) ? [{ type: QUOTE }] : [];
+    const quote =
+        changed.has(QUOTE) && after[QUOTE] && !containers.some(({ type }) => type === QUOTE) ? [{ type: QUOTE }] : [];
     return { marker, containers: [...outer, ...below(nestingOf(previous), { outer, levels }).flat(), ...quote] };
 }

@@ -10,14 +10,21 @@ export class Overlay {
     #frame: number | undefined;
 
     /** @param cursors returns the selections as positions in Quill, or undefined to keep what is drawn */
-    constructor(private readonly quill: Quill, private readonly cursors: () => RemoteCursor[] | undefined) {
+    constructor(
+        private readonly quill: Quill,
+        private readonly cursors: () => RemoteCursor[] | undefined,
+    ) {
         this.#element = quill.addContainer("thalweg-cursors");
         // The name above a caret in the first line needs room outside of the editor.
         this.#element.style.cssText = "position:absolute;inset:-14px 0 0;overflow:hidden;pointer-events:none";
         this.#resized.observe(quill.root);
         // Images move the text when they have loaded.
         for (const event of ["scroll", "load"]) {
-            quill.root.addEventListener(event, () => this.update(), { capture: true, passive: true, signal: this.#closed.signal });
+            quill.root.addEventListener(event, () => this.update(), {
+                capture: true,
+                passive: true,
+                signal: this.#closed.signal,
+            });
         }
     }
 
@@ -40,16 +47,26 @@ export class Overlay {
         const origin = this.#element.getBoundingClientRect();
         const visible = this.quill.root.getBoundingClientRect();
         const drawn = ownerDocument.createDocumentFragment();
-        const place = (element: HTMLElement, { left, top, bottom, width, height }: Omit<DOMRect, "x" | "y" | "toJSON">) => {
+        const place = (
+            element: HTMLElement,
+            { left, top, bottom, width, height }: Omit<DOMRect, "x" | "y" | "toJSON">,
+        ) => {
             if (bottom > visible.top && top < visible.bottom) {
                 Object.assign(element.style, {
-                    position: "absolute", left: `${left - origin.left}px`, top: `${top - origin.top}px`, width: `${width}px`, height: `${height}px`,
+                    position: "absolute",
+                    left: `${left - origin.left}px`,
+                    top: `${top - origin.top}px`,
+                    width: `${width}px`,
+                    height: `${height}px`,
                 });
                 drawn.append(element);
             }
         };
         for (const cursor of cursors) {
-            for (const rectangle of this.#rectangles(Math.min(cursor.anchor, cursor.head), Math.max(cursor.anchor, cursor.head))) {
+            for (const rectangle of this.#rectangles(
+                Math.min(cursor.anchor, cursor.head),
+                Math.max(cursor.anchor, cursor.head),
+            )) {
                 const selection = ownerDocument.createElement("span");
                 selection.className = "thalweg-selection";
                 selection.style.backgroundColor = selectionColor(cursor);
@@ -57,7 +74,10 @@ export class Overlay {
             }
             const caret = this.quill.selection.getBounds(cursor.head);
             if (caret) {
-                place(caretElement({ dom: this.#element, root: this.#element.getRootNode() as Document }, cursor), caret);
+                place(
+                    caretElement({ dom: this.#element, root: this.#element.getRootNode() as Document }, cursor),
+                    caret,
+                );
             }
         }
         this.#element.replaceChildren(drawn);

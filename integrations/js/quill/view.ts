@@ -2,7 +2,16 @@
 // with content is hidden, and that every block ends with a line feed there.
 
 import type { Delta as DeltaModule, Op } from "quill";
-import { BLOCK_END, LINE_BREAK, MARKER, NO_ATTRIBUTES, continued, readBlocks, type Block, type Span } from "../internal/blocks.js";
+import {
+    BLOCK_END,
+    LINE_BREAK,
+    MARKER,
+    NO_ATTRIBUTES,
+    continued,
+    readBlocks,
+    type Block,
+    type Span,
+} from "../internal/blocks.js";
 import { dependsOnNeighbours, inOwnCells } from "../internal/cells.js";
 import { differing, sameJson } from "../internal/json.js";
 import type { Attributes, Edit } from "../thalweg-local.js";
@@ -36,7 +45,15 @@ export interface Section {
 }
 
 /** The block that an empty text shows. */
-export const EMPTY: Block = { type: "paragraph", attrs: NO_ATTRIBUTES, containers: [], marker: undefined, content: [], closed: false, length: 0 };
+export const EMPTY: Block = {
+    type: "paragraph",
+    attrs: NO_ATTRIBUTES,
+    containers: [],
+    marker: undefined,
+    content: [],
+    closed: false,
+    length: 0,
+};
 
 function hidden({ marker, type }: Block): number {
     return marker && !isLeaf(type) ? 1 : 0;
@@ -66,7 +83,12 @@ export function unitsOf(blocks: readonly Block[], registry: Registry): StoredUni
         const line = lineFormats(block, registry);
         const code = "code-block" in line;
         if (block.marker && isLeaf(block.type)) {
-            units.push({ ...embedOf(block.marker, registry), at, block, stored: { insert: MARKER, attributes: block.marker } });
+            units.push({
+                ...embedOf(block.marker, registry),
+                at,
+                block,
+                stored: { insert: MARKER, attributes: block.marker },
+            });
         }
         at += block.marker ? 1 : 0;
         for (const { insert, attributes = NO_ATTRIBUTES } of block.content) {
@@ -79,7 +101,13 @@ export function unitsOf(blocks: readonly Block[], registry: Registry): StoredUni
                 } else if (char === MARKER && !code) {
                     shown = embedOf(attributes, registry);
                 }
-                units.push({ value: shown.value, formats: shown.formats, at: at++, block, stored: { insert: char, attributes } });
+                units.push({
+                    value: shown.value,
+                    formats: shown.formats,
+                    at: at++,
+                    block,
+                    stored: { insert: char, attributes },
+                });
             }
         }
         units.push({ value: BLOCK_END, formats: line, at: block.closed ? at++ : undefined, block, stored: undefined });
@@ -90,7 +118,11 @@ export function unitsOf(blocks: readonly Block[], registry: Registry): StoredUni
 /** Returns the units of the insertions of a delta. */
 export function unitsOfDelta(ops: readonly Op[]): Unit[] {
     return ops.flatMap(({ insert = "", attributes = NO_ATTRIBUTES }) =>
-        (typeof insert === "string" ? insert.split("") : [insert as Attributes]).map((value) => ({ value, formats: attributes as Formats })));
+        (typeof insert === "string" ? insert.split("") : [insert as Attributes]).map((value) => ({
+            value,
+            formats: attributes as Formats,
+        })),
+    );
 }
 
 /** Appends an insertion of units to a delta. */
@@ -162,15 +194,29 @@ export function appendDifference(delta: Delta, before: readonly Unit[], after: r
 export function changedRange(ops: readonly Op[]): [from: number, to: number] {
     const [first] = ops;
     const from = typeof first?.retain === "number" && !first.attributes ? first.retain : 0;
-    return [from, ops.reduce((to, op) => to + (op.delete ?? (typeof op.retain === "number" ? op.retain : op.retain ? 1 : 0)), 0)];
+    return [
+        from,
+        ops.reduce((to, op) => to + (op.delete ?? (typeof op.retain === "number" ? op.retain : op.retain ? 1 : 0)), 0),
+    ];
 }
 
 /* Content after the marker of a rule or an image is a paragraph. */
 function read(contents: readonly Edit[], previous: Block | undefined): Block[] {
-    return inOwnCells(readBlocks(contents, previous?.containers)).flatMap((block) => (isLeaf(block.type) && block.content.length > 0 ? [
-        { ...block, content: [], closed: false, length: 1 },
-        { ...block, ...EMPTY, containers: continued(block.containers), content: block.content, closed: block.closed, length: block.length - 1 },
-    ] : block));
+    return inOwnCells(readBlocks(contents, previous?.containers)).flatMap((block) =>
+        isLeaf(block.type) && block.content.length > 0
+            ? [
+                  { ...block, content: [], closed: false, length: 1 },
+                  {
+                      ...block,
+                      ...EMPTY,
+                      containers: continued(block.containers),
+                      content: block.content,
+                      closed: block.closed,
+                      length: block.length - 1,
+                  },
+              ]
+            : block,
+    );
 }
 
 export class View {
@@ -191,7 +237,11 @@ export class View {
     /** Returns the blocks from the one with the unit before `from` to the one with the unit after `to`. */
     around(from: number, to: number, length: (block: Block) => number): Section {
         let [head, last] = [0, 0];
-        for (let start = length(this.blocks[0]!); last < this.blocks.length - 1 && start <= to; start += length(this.blocks[last]!)) {
+        for (
+            let start = length(this.blocks[0]!);
+            last < this.blocks.length - 1 && start <= to;
+            start += length(this.blocks[last]!)
+        ) {
             head = start < from ? last + 1 : head;
             last++;
         }
@@ -208,12 +258,22 @@ export class View {
         const change = new this.DeltaClass([...edits]).slice(start);
         for (;;) {
             const replaced = this.slice({ head, tail });
-            const contents = replaced.flatMap(({ marker, content, closed }): Span[] =>
-                [...(marker ? [{ insert: MARKER, attributes: marker }] : []), ...content, ...(closed ? [{ insert: BLOCK_END }] : [])]);
+            const contents = replaced.flatMap(({ marker, content, closed }): Span[] => [
+                ...(marker ? [{ insert: MARKER, attributes: marker }] : []),
+                ...content,
+                ...(closed ? [{ insert: BLOCK_END }] : []),
+            ]);
             const blocks = read(new this.DeltaClass(contents).compose(change).ops as Edit[], this.blocks[head - 1]);
             const follows = () => tail > 0 && !this.blocks.at(-tail)!.marker;
-            const isOpen = tail > 0 && [blocks.at(-1), replaced.at(-1), follows() ? this.blocks.at(-tail) : undefined].some(dependsOnNeighbours);
-            if (!isOpen && (!follows() || sameJson(this.blocks.at(-tail)!.containers, continued(blocks.at(-1)!.containers)))) {
+            const isOpen =
+                tail > 0 &&
+                [blocks.at(-1), replaced.at(-1), follows() ? this.blocks.at(-tail) : undefined].some(
+                    dependsOnNeighbours,
+                );
+            if (
+                !isOpen &&
+                (!follows() || sameJson(this.blocks.at(-tail)!.containers, continued(blocks.at(-1)!.containers)))
+            ) {
                 const all = this.blocks.slice(0, head).concat(blocks, this.blocks.slice(this.blocks.length - tail));
                 this.blocks = all.length > 0 ? all : [EMPTY];
                 return { section: { head, tail }, replaced };
@@ -245,7 +305,7 @@ export class View {
             if (position === 0 && hidden(block) > 0) {
                 break;
             }
-            if (position < block.length || position === block.length && block.placedBy && !block.closed) {
+            if (position < block.length || (position === block.length && block.placedBy && !block.closed)) {
                 return index + position - hidden(block);
             }
             position -= block.length;

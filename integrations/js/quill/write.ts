@@ -2,7 +2,17 @@
 // type meanwhile stays in place.
 
 import type { Op } from "quill";
-import { BLOCK_END, LINE_BREAK, MARKER, NO_ATTRIBUTES, blockMarker, continued, type Block, type Enclosure, type Span } from "../internal/blocks.js";
+import {
+    BLOCK_END,
+    LINE_BREAK,
+    MARKER,
+    NO_ATTRIBUTES,
+    blockMarker,
+    continued,
+    type Block,
+    type Enclosure,
+    type Span,
+} from "../internal/blocks.js";
 import { withCellKey } from "../internal/cells.js";
 import { commonUnits } from "../internal/diff.js";
 import { difference, sameJson } from "../internal/json.js";
@@ -42,7 +52,10 @@ function applyChange(units: readonly StoredUnit[], ops: readonly Op[], registry:
     let next = 0;
     const keep = (count: number, change: Formats = NO_ATTRIBUTES) => {
         for (const old of units.slice(next, next + count)) {
-            const formats = Object.entries(change).reduce((all, [name, value]) => withAttribute(all, name, value ?? undefined), old.formats);
+            const formats = Object.entries(change).reduce(
+                (all, [name, value]) => withAttribute(all, name, value ?? undefined),
+                old.formats,
+            );
             result.push({ value: old.value, formats, old, block: old.block });
         }
         next += count;
@@ -97,13 +110,17 @@ function withCommonUnits(before: readonly StoredUnit[], after: readonly Changed[
 
 /* Removes typed markers and unpaired surrogates. A pair is kept or replaced as a whole, and has one set of formats. */
 function withValidText(units: readonly Changed[], { policy }: Registry): Changed[] {
-    const matches = (unit: Changed | undefined, pattern: RegExp) => typeof unit?.value === "string" && pattern.test(unit.value);
+    const matches = (unit: Changed | undefined, pattern: RegExp) =>
+        typeof unit?.value === "string" && pattern.test(unit.value);
     const valid: Changed[] = [];
     for (let i = 0; i < units.length; i++) {
         const [unit, next] = [units[i]!, units[i + 1]];
         if (next && matches(unit, /[\uD800-\uDBFF]/) && matches(next, /[\uDC00-\uDFFF]/)) {
             const kept = unit.old && next.old?.at === unit.old.at! + 1;
-            valid.push({ ...unit, old: kept ? unit.old : undefined }, { ...unit, value: next.value, old: kept ? next.old : undefined });
+            valid.push(
+                { ...unit, old: kept ? unit.old : undefined },
+                { ...unit, value: next.value, old: kept ? next.old : undefined },
+            );
             i++;
         } else if (!matches(unit, unit.old ? /[\uD800-\uDFFF]/ : /[\uD800-\uDFFF\uFFFC]/)) {
             valid.push(unit);
@@ -117,8 +134,11 @@ function withValidText(units: readonly Changed[], { policy }: Registry): Changed
 /* New text gets the marks that both of its neighbours have, so that it does not interrupt one that Quill does not show. */
 function inheritedMarks(before: Changed | undefined, after: Changed | undefined): Attributes {
     const other = combined(after?.old?.stored?.attributes ?? NO_ATTRIBUTES);
-    return Object.fromEntries(Object.entries(combined(before?.old?.stored?.attributes ?? NO_ATTRIBUTES))
-        .filter(([name, value]) => !name.startsWith("$") && sameJson(value, other[name])));
+    return Object.fromEntries(
+        Object.entries(combined(before?.old?.stored?.attributes ?? NO_ATTRIBUTES)).filter(
+            ([name, value]) => !name.startsWith("$") && sameJson(value, other[name]),
+        ),
+    );
 }
 
 function charactersOf(units: readonly Changed[], code: boolean, registry: Registry): Character[] {
@@ -127,7 +147,11 @@ function charactersOf(units: readonly Changed[], code: boolean, registry: Regist
     let shown = NO_ATTRIBUTES;
     units.forEach(({ value, formats, old }, i) => {
         if (old?.stored) {
-            characters.push({ insert: old.stored.insert, attributes: changeMarks(combined(old.stored.attributes!), old.formats, formats, registry.policy), old });
+            characters.push({
+                insert: old.stored.insert,
+                attributes: changeMarks(combined(old.stored.attributes!), old.formats, formats, registry.policy),
+                old,
+            });
             return;
         }
         if (units[i - 1]?.old) {
@@ -153,7 +177,12 @@ function splitAtLeaves(characters: readonly Character[], end: Changed): Line[] {
     for (const character of characters) {
         const last = lines.at(-1);
         if (character.insert === MARKER && isLeaf(character.attributes?.$block)) {
-            lines.push({ content: [], leaf: character, formats: characters.length === 1 ? end.formats : undefined, end });
+            lines.push({
+                content: [],
+                leaf: character,
+                formats: characters.length === 1 ? end.formats : undefined,
+                end,
+            });
         } else if (last && !last.leaf) {
             last.content.push(character);
         } else {
@@ -170,8 +199,10 @@ function isCode(line: Line | undefined): line is Line {
 /* Adjacent lines of code are one block, unless they were in two, or are in different containers. */
 function continuesCode(previous: Line, line: Line): boolean {
     const [{ old, block }, next] = [previous.end, line.end.block];
-    return !(old && !old.stored && block.type === "codeBlock" && next.type === "codeBlock" && next !== block)
-        && sameJson(continued(block.containers), continued(next.containers));
+    return (
+        !(old && !old.stored && block.type === "codeBlock" && next.type === "codeBlock" && next !== block) &&
+        sameJson(continued(block.containers), continued(next.containers))
+    );
 }
 
 function linesOf(units: readonly Changed[], registry: Registry): Line[] {
@@ -184,11 +215,18 @@ function linesOf(units: readonly Changed[], registry: Registry): Line[] {
         if ("table" in end.formats) {
             registry.policy.report("table", "Quill's tables cannot be stored, so their cells become paragraphs");
         }
-        for (const line of splitAtLeaves(charactersOf(units.slice(start, i), "code-block" in end.formats, registry), end)) {
+        for (const line of splitAtLeaves(
+            charactersOf(units.slice(start, i), "code-block" in end.formats, registry),
+            end,
+        )) {
             const previous = lines.at(-1);
             if (isCode(previous) && isCode(line) && continuesCode(previous, line)) {
                 const { old } = previous.end;
-                previous.content.push(old?.stored ? { insert: old.stored.insert, attributes: combined(old.stored.attributes!), old } : { insert: LINE_BREAK });
+                previous.content.push(
+                    old?.stored
+                        ? { insert: old.stored.insert, attributes: combined(old.stored.attributes!), old }
+                        : { insert: LINE_BREAK },
+                );
                 line.content.forEach((character) => previous.content.push(character));
                 previous.end = end;
             } else {
@@ -246,15 +284,28 @@ class Edits {
  *
  * @param previous the containers of the block before them
  */
-export function editsOf(blocks: readonly Block[], previous: readonly Enclosure[], ops: readonly Op[], registry: Registry): Edit[] {
+export function editsOf(
+    blocks: readonly Block[],
+    previous: readonly Enclosure[],
+    ops: readonly Op[],
+    registry: Registry,
+): Edit[] {
     const units = unitsOf(blocks, registry);
     const lines = linesOf(withValidText(withCommonUnits(units, applyChange(units, ops, registry)), registry), registry);
     const starts = new Map<Block, number>();
     const length = blocks.reduce((start, block) => (starts.set(block, start), start + block.length), 0);
-    const lastKept = new Map(lines.flatMap(({ content }) => content).flatMap(({ old }) => (old ? [[old.block, old]] : [])));
+    const lastKept = new Map(
+        lines.flatMap(({ content }) => content).flatMap(({ old }) => (old ? [[old.block, old]] : [])),
+    );
     const [begun, ended] = [new Set<Block>(), new Set<Block>()];
-    const keepsBlocks = lines.length === blocks.length && lines.every(({ content, end }, i) =>
-        end.old?.block === blocks[i] && sameJson(end.formats, end.old!.formats) && (content.length > 0 || blocks[i]!.marker !== undefined));
+    const keepsBlocks =
+        lines.length === blocks.length &&
+        lines.every(
+            ({ content, end }, i) =>
+                end.old?.block === blocks[i] &&
+                sameJson(end.formats, end.old!.formats) &&
+                (content.length > 0 || blocks[i]!.marker !== undefined),
+        );
     const edits = new Edits();
     // What comes before the next block.
     let after: "line feed" | "leaf" | "content" = "line feed";
@@ -262,7 +313,7 @@ export function editsOf(blocks: readonly Block[], previous: readonly Enclosure[]
     for (const { content, leaf, formats, end } of lines) {
         // A line takes the marker of the block of its first old unit and the line feed of that of its last one, if they
         // are free. So Enter at the edge of a block inserts a whole block beside it.
-        const first = leaf ? leaf.old : content.find(({ old }) => old)?.old ?? end.old;
+        const first = leaf ? leaf.old : (content.find(({ old }) => old)?.old ?? end.old);
         const last = content.findLast(({ old }) => old)?.old ?? first;
         const fits = (block: Block) => block.length > 0 && isLeaf(block.type) === Boolean(leaf) && !ended.has(block);
         const base = first?.block ?? end.block;
@@ -270,20 +321,33 @@ export function editsOf(blocks: readonly Block[], previous: readonly Enclosure[]
         const ending = last && fits(last.block) && (lastKept.get(last.block) ?? last) === last ? last.block : undefined;
 
         const shown = lineFormats(base, registry);
-        const inherited = base.marker && !isLeaf(base.type) ? combined(base.marker) : blockMarker("paragraph", {}, base.containers);
-        const changed = changeLine(leaf?.attributes ?? inherited, begun.has(base) ? continued(base.containers) : base.containers,
-            shown, formats ?? shown, previous);
+        const inherited =
+            base.marker && !isLeaf(base.type) ? combined(base.marker) : blockMarker("paragraph", {}, base.containers);
+        const changed = changeLine(
+            leaf?.attributes ?? inherited,
+            begun.has(base) ? continued(base.containers) : base.containers,
+            shown,
+            formats ?? shown,
+            previous,
+        );
         const { containers } = changed;
-        const marker = ownsStart && sameJson(containers, base.containers) ? changed.marker
-            : withAttribute(changed.marker, "$in", containers.length > 0 ? containers : undefined);
+        const marker =
+            ownsStart && sameJson(containers, base.containers)
+                ? changed.marker
+                : withAttribute(changed.marker, "$in", containers.length > 0 ? containers : undefined);
         begun.add(base);
 
         // Plain text stays plain, as long as it is read as the same paragraph.
         const closed = ending?.closed ?? true;
         // A block that its cell has placed needs its delimiters as soon as the blocks around it change.
         const isPlaced = [base, ending].some((block) => block?.placedBy === "$cell");
-        const plain = base.length > 0 && !base.marker && (isPlaced ? keepsBlocks : sameJson(marker, blockMarker("paragraph", {}, continued(previous)))
-            && (content.length > 0 ? after !== "content" : after === "line feed" && closed));
+        const plain =
+            base.length > 0 &&
+            !base.marker &&
+            (isPlaced
+                ? keepsBlocks
+                : sameJson(marker, blockMarker("paragraph", {}, continued(previous))) &&
+                  (content.length > 0 ? after !== "content" : after === "line feed" && closed));
         const isCompleted = isPlaced && !keepsBlocks;
         if (ownsStart && base.marker) {
             edits.keep(starts.get(base)!, base.marker, marker);
@@ -300,7 +364,7 @@ export function editsOf(blocks: readonly Block[], previous: readonly Enclosure[]
                 edits.insert(insert, storedLike(ownsStart ? withCellKey(attributes, containers) : attributes, kept));
             }
         }
-        if (!ending || isCompleted && !closed) {
+        if (!ending || (isCompleted && !closed)) {
             edits.insert(BLOCK_END);
         } else if (closed) {
             edits.keep(starts.get(ending)! + ending.length - 1);

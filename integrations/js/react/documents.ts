@@ -1,8 +1,24 @@
 import {
-    createContext, createElement, Fragment, Suspense, useCallback, useContext, useEffect, useMemo, useSyncExternalStore,
-    type ReactElement, type ReactNode,
+    createContext,
+    createElement,
+    Fragment,
+    Suspense,
+    useCallback,
+    useContext,
+    useEffect,
+    useMemo,
+    useSyncExternalStore,
+    type ReactElement,
+    type ReactNode,
 } from "react";
-import { documentRequest, openingStore, textRequest, type DocumentOptions, type OpenText, type Request } from "../stores/documents.js";
+import {
+    documentRequest,
+    openingStore,
+    textRequest,
+    type DocumentOptions,
+    type OpenText,
+    type Request,
+} from "../stores/documents.js";
 import { provideClient } from "../stores/work.js";
 import type { TextOptions } from "../thalweg-local.js";
 import type { Container, ContainerSchema, ThalwegClient } from "../thalweg.js";
@@ -13,7 +29,10 @@ const ClientContext = createContext<ThalwegClient | undefined>(undefined);
  * Provides the client of {@link useDocument}. Create the client outside of rendering: another client opens the documents
  * again. It may be undefined during server rendering.
  */
-export function ThalwegProvider(props: { readonly client: ThalwegClient | undefined; readonly children?: ReactNode }): ReactElement {
+export function ThalwegProvider(props: {
+    readonly client: ThalwegClient | undefined;
+    readonly children?: ReactNode;
+}): ReactElement {
     useEffect(() => props.client && provideClient(props.client), [props.client]);
     return createElement(ClientContext.Provider, { value: props.client }, props.children);
 }
@@ -31,7 +50,11 @@ const constant = () => () => {};
 
 /** Returns false on a server and while its HTML is hydrated. */
 function useIsClient(): boolean {
-    return useSyncExternalStore(constant, () => true, () => false);
+    return useSyncExternalStore(
+        constant,
+        () => true,
+        () => false,
+    );
 }
 
 /**
@@ -39,7 +62,8 @@ function useIsClient(): boolean {
  * React logs an error. `useValue`, `useTree` and `useStatus` also render on a server, for a document that your code has opened there.
  */
 export function ClientSuspense(props: { readonly fallback?: ReactNode; readonly children?: ReactNode }): ReactElement {
-    return useIsClient() ? createElement(Suspense, { fallback: props.fallback }, props.children)
+    return useIsClient()
+        ? createElement(Suspense, { fallback: props.fallback }, props.children)
         : createElement(Fragment, null, props.fallback);
 }
 
@@ -56,12 +80,15 @@ function useCached<T>(request: Request<T>): T {
     // The entry is a dependency because a document that was closed gets a new one, which must be retained.
     const subscribe = useCallback((render: () => void) => cache.retain(key, render), [cache, key, entry]);
     useSyncExternalStore(subscribe, () => cache.state(key));
-    const result: unknown = "value" in entry.state ? entry.state.value : "error" in entry.state ? entry.state.error : undefined;
+    const result: unknown =
+        "value" in entry.state ? entry.state.value : "error" in entry.state ? entry.state.error : undefined;
     requests.set(Object(result) as object, request as Request<unknown>);
     return entry.read();
 }
 
-const NO_CLIENT = { open: () => Promise.reject(new Error("useDocument needs a <ThalwegProvider> with a client above it")) };
+const NO_CLIENT = {
+    open: () => Promise.reject(new Error("useDocument needs a <ThalwegProvider> with a client above it")),
+};
 
 /**
  * Opens or creates a service document, and suspends until it is open. Components that pass the same id and store share it, with the
@@ -75,7 +102,11 @@ const NO_CLIENT = { open: () => Promise.reject(new Error("useDocument needs a <T
  * error goes to the nearest error boundary: see {@link useRetry}. Without that hook, this one tries again if the boundary is reset more
  * than a second later, unless React is still waiting for another document.
  */
-export function useDocument<S extends ContainerSchema>(id: string, schema: S, options: DocumentOptions<S> = {}): Container<S> {
+export function useDocument<S extends ContainerSchema>(
+    id: string,
+    schema: S,
+    options: DocumentOptions<S> = {},
+): Container<S> {
     return useCached(documentRequest(useContext(ClientContext) ?? NO_CLIENT, id, schema, options)) as Container<S>;
 }
 
@@ -102,7 +133,11 @@ export function useRetry(failed: unknown, onOpened?: () => void): () => void {
         const request = requests.get(Object(failed) as object);
         return request && openingStore(request);
     }, [failed]);
-    const opened = useSyncExternalStore(store?.subscribe ?? constant, () => store?.get().document, () => undefined);
+    const opened = useSyncExternalStore(
+        store?.subscribe ?? constant,
+        () => store?.get().document,
+        () => undefined,
+    );
     useEffect(() => {
         if (opened !== undefined && opened !== failed) {
             onOpened?.();

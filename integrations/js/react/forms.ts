@@ -1,10 +1,22 @@
 import { useEffect, useMemo, useRef, useState } from "react";
-import { bindForm, bindInput, type BoundField, type FieldOptions, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
+import {
+    bindForm,
+    bindInput,
+    type BoundField,
+    type FieldOptions,
+    type FormBinding,
+    type FormOptions,
+    type InputOptions,
+} from "../forms/index.js";
 import { SingleField } from "../forms/field/single.js";
 import { useStore } from "./values.js";
 
 /** Binds an element once for the same dependencies. The binding always sees the functions of the latest render. */
-function useBinding<E, O extends object>(bind: (element: E, options: O) => FormBinding, options: O, dependencies: unknown[]): (element: E | null) => void {
+function useBinding<E, O extends object>(
+    bind: (element: E, options: O) => FormBinding,
+    options: O,
+    dependencies: unknown[],
+): (element: E | null) => void {
     const [element, setElement] = useState<E | null>(null);
     const latest = useRef(options);
     const binding = useRef<FormBinding>(undefined);
@@ -13,7 +25,7 @@ function useBinding<E, O extends object>(bind: (element: E, options: O) => FormB
     });
     useEffect(() => {
         const current = new Proxy({} as O, { get: (_, name) => Reflect.get(latest.current, name) });
-        return binding.current = element ? bind(element, current) : undefined;
+        return (binding.current = element ? bind(element, current) : undefined);
     }, [element, ...dependencies]);
     useEffect(() => binding.current?.refresh());
     return setElement;
@@ -24,7 +36,13 @@ function useBinding<E, O extends object>(bind: (element: E, options: O) => FormB
  * `name`, and no `value` or `checked`. Edits do not render the component.
  */
 export function useForm(options: FormOptions): (element: HTMLElement | null) => void {
-    return useBinding(bindForm, options, [options.value, options.container, options.part, options.comments, !options.editable]);
+    return useBinding(bindForm, options, [
+        options.value,
+        options.container,
+        options.part,
+        options.comments,
+        !options.editable,
+    ]);
 }
 
 /** Returns a `ref` that binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. */
@@ -74,5 +92,11 @@ export function useField<T = unknown>(options: FieldOptions): BoundField<T> {
         previous.current = field;
         field.refresh();
     });
-    return { ...state, value: state.value as T, setValue: field.setValue, onFocus: field.onFocus, controlRef: field.controlRef };
+    return {
+        ...state,
+        value: state.value as T,
+        setValue: field.setValue,
+        onFocus: field.onFocus,
+        controlRef: field.controlRef,
+    };
 }

@@ -44,7 +44,11 @@ export function useValue<T>(array: TreeNode & readonly T[]): readonly T[];
  *     its edits do not render the component
  * @param equal by default, plain arrays and objects are compared by their contents
  */
-export function useValue<S extends ValueSource, T>(source: S, select: (source: S) => T, equal?: (one: T, other: T) => boolean): T;
+export function useValue<S extends ValueSource, T>(
+    source: S,
+    select: (source: S) => T,
+    equal?: (one: T, other: T) => boolean,
+): T;
 export function useValue(source: ValueSource, select?: Select, equal: Equal = same): unknown {
     // The selection compares the results of all renders, so a single store need not.
     const store = selectionStore(source, select, Object.is);

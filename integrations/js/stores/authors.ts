@@ -38,12 +38,15 @@ function isSame(work: Author, viewer: Author): boolean {
     if (isOfOtherUser(work)) {
         return work.userId !== undefined && work.userId === viewer.userId;
     }
-    const [one, other] = work.client && viewer.client ? [work.client, viewer.client] : [work.tokenProvider, viewer.tokenProvider];
+    const [one, other] =
+        work.client && viewer.client ? [work.client, viewer.client] : [work.tokenProvider, viewer.tokenProvider];
     // One person can have another id in each document of a client. A document with work closes when it gets another user's token.
     if (one !== undefined && one === other && !work.closed) {
         return true;
     }
-    return work.userId !== undefined && viewer.userId !== undefined ? work.userId === viewer.userId : !one || !other || one === other;
+    return work.userId !== undefined && viewer.userId !== undefined
+        ? work.userId === viewer.userId
+        : !one || !other || one === other;
 }
 
 /** Returns whether some work belongs to the user of a document, by default of any that the page shows or has shown last. */

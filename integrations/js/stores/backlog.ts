@@ -45,27 +45,37 @@ export class Backlog {
     #postponed = false;
 
     static of(work: StoredWork): Backlog {
-        return [...page.backlogs].find((each) => each.client === work.client && each.#work.prefix === work.prefix) ?? new Backlog(work);
+        return (
+            [...page.backlogs].find((each) => each.client === work.client && each.#work.prefix === work.prefix) ??
+            new Backlog(work)
+        );
     }
 
     private constructor(work: StoredWork) {
-        const { client, prefix } = this.#work = work;
+        const { client, prefix } = (this.#work = work);
         const [clearings, endings] = [new BroadcastChannel(prefix), new BroadcastChannel(ENDED_PAGES)];
         this.client = client;
         this.tokenProvider = work.tokenProvider;
         page.backlogs.add(this);
-        onConnected(client, ({ id = "" }, again) => page.backlogs.forEach((each) => {
-            // Listing reads the whole store, which is too much for each link that the user follows.
-            if (each.client === client && !isSending(client, id) && (again || each.#listing.size > 0)) {
-                each.checking = true;
-                each.retry();
-            }
-        }));
+        onConnected(client, ({ id = "" }, again) =>
+            page.backlogs.forEach((each) => {
+                // Listing reads the whole store, which is too much for each link that the user follows.
+                if (each.client === client && !isSending(client, id) && (again || each.#listing.size > 0)) {
+                    each.checking = true;
+                    each.retry();
+                }
+            }),
+        );
         // Without a token so far, the client would accept that of any user who has logged in since.
-        globalThis.addEventListener("online", () => (work.hasUser || this.#postponed) && this.retry(), { signal: this.#ended.signal });
+        globalThis.addEventListener("online", () => (work.hasUser || this.#postponed) && this.retry(), {
+            signal: this.#ended.signal,
+        });
         endings.addEventListener("message", ({ data }) => {
             if (String(data).startsWith(prefix)) {
-                setTimeout(() => this.#request(work.hasUser && navigator.onLine && this.#open.length === 0), RELOAD_MILLIS);
+                setTimeout(
+                    () => this.#request(work.hasUser && navigator.onLine && this.#open.length === 0),
+                    RELOAD_MILLIS,
+                );
             }
         });
         // The next user may get a store of the same name.
@@ -81,7 +91,9 @@ export class Backlog {
     }
 
     get #own(): DocumentWork[] {
-        return trackedWork().filter(({ client, tokenProvider }) => (client ? client === this.client : tokenProvider === this.tokenProvider));
+        return trackedWork().filter(({ client, tokenProvider }) =>
+            client ? client === this.client : tokenProvider === this.tokenProvider,
+        );
     }
 
     get #open(): DocumentWork[] {
@@ -90,14 +102,27 @@ export class Backlog {
 
     /** Those that do not report their work themselves. */
     get documents(): WaitingDocument[] {
-        return [...this.#listing].filter(([key, { document }]) => !this.#hidden.has(key) && !this.#own.some((each) => each.id === document.id && each.unsaved))
-            .map(([key, { document: { id }, names, hasEdits }]) => ({
-                ...this.#attempts.get(key),
-                id,
-                due: hasEdits && !this.#attempts.has(key),
-                hide: () => void this.#hidden.add(key),
-                discard: () => this.call(() => this.#work.discard(id, names)),
-            }));
+        return [...this.#listing]
+            .filter(
+                ([key, { document }]) =>
+                    !this.#hidden.has(key) && !this.#own.some((each) => each.id === document.id && each.unsaved),
+            )
+            .map(
+                ([
+                    key,
+                    {
+                        document: { id },
+                        names,
+                        hasEdits,
+                    },
+                ]) => ({
+                    ...this.#attempts.get(key),
+                    id,
+                    due: hasEdits && !this.#attempts.has(key),
+                    hide: () => void this.#hidden.add(key),
+                    discard: () => this.call(() => this.#work.discard(id, names)),
+                }),
+            );
     }
 
     /** Sends all documents again. */
@@ -156,11 +181,13 @@ export class Backlog {
         if (this.#next !== undefined) {
             const control = new AbortController();
             const limit = setTimeout(() => control.abort(), SENDING_LIMIT_MILLIS);
-            const done = this.#send(this.#next, control.signal).catch((error: unknown) => console.warn("Thalweg could not read a store:", error)).finally(() => {
-                clearTimeout(limit);
-                this.#round = undefined;
-                this.#continue();
-            });
+            const done = this.#send(this.#next, control.signal)
+                .catch((error: unknown) => console.warn("Thalweg could not read a store:", error))
+                .finally(() => {
+                    clearTimeout(limit);
+                    this.#round = undefined;
+                    this.#continue();
+                });
             [this.#round, this.#next] = [{ control, done }, undefined];
         } else if (this.#listing.size > this.#hidden.size) {
             this.#timer = setTimeout(() => this.#request(false), this.#delay);
@@ -174,8 +201,17 @@ export class Backlog {
         const connected = this.#open.some(({ link }) => link.connectionState === "connected");
         // The hooks open such a document again themselves.
         const isStranded = (id: string) => this.#own.some((each) => each.id === id && each.has("stranded"));
-        await this.#work.sendAll(async () => new Map([...await this.#read()].filter(([key, { document, hasEdits }]) =>
-            hasEdits && !isStranded(document.id) && (all || (connected && !tried.has(key))))), this.#attempts, signal);
+        await this.#work.sendAll(
+            async () =>
+                new Map(
+                    [...(await this.#read())].filter(
+                        ([key, { document, hasEdits }]) =>
+                            hasEdits && !isStranded(document.id) && (all || (connected && !tried.has(key))),
+                    ),
+                ),
+            this.#attempts,
+            signal,
+        );
         this.#postponed &&= !(all && navigator.onLine);
     }
 }

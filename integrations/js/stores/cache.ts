@@ -41,7 +41,8 @@ const wanted = new Set<Wanted>();
 /** Returns the documents that components show or wait for, the latest last. Listeners of `watchPage` learn of changes. */
 export const wantedDocuments = (): Wanted[] => [...wanted];
 
-export const isTemporary = (error: unknown): boolean => (error as { retryable?: unknown } | undefined)?.retryable === true;
+export const isTemporary = (error: unknown): boolean =>
+    (error as { retryable?: unknown } | undefined)?.retryable === true;
 
 /** What an entry needs of its cache. */
 interface Owner<T> {
@@ -96,11 +97,20 @@ class Entry<T> implements Wanted {
     async #open(after?: Promise<unknown>): Promise<void> {
         this.#opening = true;
         const anew = () => this.#opener.open((value) => this.#settle({ value }), !this.#left);
-        const open = () => (this.#left || this.#owner.earlier().length === 0 ? anew() : this.#takeOver().then((value) => value ?? anew()));
-        const state = await (after ? after.then(open, open) : open()).then((value) => ({ value }), (error: unknown) => ({ error }));
+        const open = () =>
+            this.#left || this.#owner.earlier().length === 0
+                ? anew()
+                : this.#takeOver().then((value) => value ?? anew());
+        const state = await (after ? after.then(open, open) : open()).then(
+            (value) => ({ value }),
+            (error: unknown) => ({ error }),
+        );
         this.#settle(state);
         // After 401, the page asks its own user to log in again.
-        if (!("error" in state) || !isTemporary(state.error) && (state.error as { status?: unknown } | undefined)?.status !== UNAUTHORIZED) {
+        if (
+            !("error" in state) ||
+            (!isTemporary(state.error) && (state.error as { status?: unknown } | undefined)?.status !== UNAUTHORIZED)
+        ) {
             checkLeftWork(this.work);
         }
     }
@@ -108,7 +118,7 @@ class Entry<T> implements Wanted {
     /* Returns the document that the present user has left open, if there is one. Those of others stay open for their work. */
     async #takeOver(): Promise<T | undefined> {
         for (const other of this.#owner.earlier()) {
-            const isAuthor = !other.ended && await this.#opener.mayTakeOver?.(other.work!);
+            const isAuthor = !other.ended && (await this.#opener.mayTakeOver?.(other.work!));
             if (other.ended) {
                 await other.close();
             } else if (isAuthor && this.#owner.earlier().includes(other) && "value" in other.state) {
@@ -135,7 +145,10 @@ class Entry<T> implements Wanted {
         const link = this.work?.link;
         if (link) {
             const tell = () => link.connectionState === "connected" && this.#owner.connected();
-            (link as { on(event: "connectionStateChanged", listener: () => void): unknown }).on("connectionStateChanged", tell);
+            (link as { on(event: "connectionStateChanged", listener: () => void): unknown }).on(
+                "connectionStateChanged",
+                tell,
+            );
             queueMicrotask(tell);
         }
         this.#expireIn(this.#left ? UNUSED_MILLIS : UNMOUNTED_MILLIS);
@@ -151,7 +164,9 @@ class Entry<T> implements Wanted {
         const { state, work } = this;
         const used = this.#components.size > 0;
         const end = this.#endUse;
-        this.#endUse = used ? work?.show() ?? ("error" in state ? this.#repeatLater(state.error) : undefined) : undefined;
+        this.#endUse = used
+            ? (work?.show() ?? ("error" in state ? this.#repeatLater(state.error) : undefined))
+            : undefined;
         end?.();
         wanted[used ? "add" : "delete"](this);
         pageChanged();
@@ -249,7 +264,7 @@ class Entry<T> implements Wanted {
         this.#left = true;
         this.#busy = work?.pieces.some(({ needsDocument }) => needsDocument) === true;
         // A rejected edit is returned a moment after it has stopped being pending.
-        if (this.#busy || wasBusy && !work?.closed) {
+        if (this.#busy || (wasBusy && !work?.closed)) {
             this.#expireIn(UNUSED_MILLIS);
         } else {
             await this.close();
@@ -259,7 +274,9 @@ class Entry<T> implements Wanted {
     async close(): Promise<void> {
         const { work } = this;
         clearTimeout(this.#timer);
-        this.#owner.remove(work?.unsaved && work.hasStore && closingOf(work.link)?.status === UNAUTHORIZED ? work : undefined);
+        this.#owner.remove(
+            work?.unsaved && work.hasStore && closingOf(work.link)?.status === UNAUTHORIZED ? work : undefined,
+        );
         // The tab keeps the work of a document that an error has closed, until the user has dismissed it.
         if (work && (work.hasStore || !work.has("stranded"))) {
             await work.link.close().catch((error: unknown) => console.error(error));
@@ -290,17 +307,25 @@ export class Cache<T> {
             void this.#entries.get(key)!.close();
         }
         let entry = this.#entries.get(key);
-        if (!entry || !left && entry.needsCheck) {
+        if (!entry || (!left && entry.needsCheck)) {
             if (entry) {
                 this.#setAside.set(entry, key);
             }
             const remove = (work?: DocumentWork) => {
-                if ((this.#setAside.delete(entry!) || this.#entries.get(key) === entry && this.#entries.delete(key)) && work) {
+                if (
+                    (this.#setAside.delete(entry!) ||
+                        (this.#entries.get(key) === entry && this.#entries.delete(key))) &&
+                    work
+                ) {
                     this.#signedOut.set(key, { opener, work });
                 }
             };
-            const earlier = () => [...this.#setAside.keys()].filter((each) => this.#setAside.get(each) === key).toReversed();
-            this.#entries.set(key, entry = new Entry(opener, { remove, earlier, connected: () => this.#resume(key) }, left));
+            const earlier = () =>
+                [...this.#setAside.keys()].filter((each) => this.#setAside.get(each) === key).toReversed();
+            this.#entries.set(
+                key,
+                (entry = new Entry(opener, { remove, earlier, connected: () => this.#resume(key) }, left)),
+            );
         }
         return entry;
     }

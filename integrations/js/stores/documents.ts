@@ -46,51 +46,76 @@ const texts = new WeakMap<object, Cache<OpenText>>();
 
 /** @param open by default, it also creates the document */
 export function documentRequest<S extends ContainerSchema>(
-    client: Pick<ThalwegClient, "open">, id: string, schema: S, options: DocumentOptions<S>,
+    client: Pick<ThalwegClient, "open">,
+    id: string,
+    schema: S,
+    options: DocumentOptions<S>,
     open = (): Promise<Container> => client.open(id, schema, options),
 ): Request<Container> {
-    return { cache: cacheOf(containers, client), key: JSON.stringify([id, options.store]), opener: {
-        async open(replace, wanted) {
-            if (wanted) {
-                provideClient(client);
-            }
-            const follow = (document: Container): Container => {
-                recordClosing(document);
-                Object.assign(workOf(document), { client }).adopt();
-                document.replaceWhenOutdated(({ container, cause, unsentEdits }) => {
-                    recordReplacement(container, { previous: document, cause, unsentEdits });
-                    replace(follow(container));
-                });
-                return document;
-            };
-            await stopSenders(client, id);
-            return follow(await open());
+    return {
+        cache: cacheOf(containers, client),
+        key: JSON.stringify([id, options.store]),
+        opener: {
+            async open(replace, wanted) {
+                if (wanted) {
+                    provideClient(client);
+                }
+                const follow = (document: Container): Container => {
+                    recordClosing(document);
+                    Object.assign(workOf(document), { client }).adopt();
+                    document.replaceWhenOutdated(({ container, cause, unsentEdits }) => {
+                        recordReplacement(container, { previous: document, cause, unsentEdits });
+                        replace(follow(container));
+                    });
+                    return document;
+                };
+                await stopSenders(client, id);
+                return follow(await open());
+            },
+            mayTakeOver: checkAuthor,
+            work: workOf,
         },
-        mayTakeOver: checkAuthor,
-        work: workOf,
-    } };
+    };
 }
 
 export function textRequest(name: string, options: Omit<TextOptions, "signal">): Request<OpenText> {
-    return { cache: cacheOf(texts, options.tokenProvider), key: JSON.stringify([name, options.url, options.tenant, options.store]), opener: {
-        async open() {
-            const [tokenProvider, record] = recordingLogin(options.tokenProvider);
-            const opened = await (await import("../thalweg-local.js")).openText(name, { ...options, tokenProvider });
-            record(workOf(opened));
-            recordClosing(opened.session);
-            Object.assign(workOf(opened), { id: name, tokenProvider: options.tokenProvider, hasStore: options.store !== undefined }).adopt();
-            return opened;
+    return {
+        cache: cacheOf(texts, options.tokenProvider),
+        key: JSON.stringify([name, options.url, options.tenant, options.store]),
+        opener: {
+            async open() {
+                const [tokenProvider, record] = recordingLogin(options.tokenProvider);
+                const opened = await (
+                    await import("../thalweg-local.js")
+                ).openText(name, { ...options, tokenProvider });
+                record(workOf(opened));
+                recordClosing(opened.session);
+                Object.assign(workOf(opened), {
+                    id: name,
+                    tokenProvider: options.tokenProvider,
+                    hasStore: options.store !== undefined,
+                }).adopt();
+                return opened;
+            },
+            mayTakeOver: checkAuthor,
+            work: workOf,
         },
-        mayTakeOver: checkAuthor,
-        work: workOf,
-    } };
+    };
 }
 
 export function openingStore<T>({ cache, key, opener }: Request<T>): OpeningStore<T> {
-    const store = storeOf((listener) => cache.entry(key, opener).retain(() => listener()), (): Opening<T> => {
-        const state = cache.state(key);
-        return !state || "opening" in state ? {} : "value" in state ? { document: state.value } : { error: state.error };
-    }, (one, other) => one.document === other.document && one.error === other.error);
+    const store = storeOf(
+        (listener) => cache.entry(key, opener).retain(() => listener()),
+        (): Opening<T> => {
+            const state = cache.state(key);
+            return !state || "opening" in state
+                ? {}
+                : "value" in state
+                  ? { document: state.value }
+                  : { error: state.error };
+        },
+        (one, other) => one.document === other.document && one.error === other.error,
+    );
     return { ...store, retry: () => cache.retry(key) };
 }
 
@@ -110,7 +135,10 @@ export function openingStore<T>({ cache, key, opener }: Request<T>): OpeningStor
  *   `retry` for the shown one after the login.
  */
 export function documentStore<S extends ContainerSchema>(
-    client: ThalwegClient, id: string, schema: S, options: DocumentOptions<S> = {},
+    client: ThalwegClient,
+    id: string,
+    schema: S,
+    options: DocumentOptions<S> = {},
 ): OpeningStore<Container<S>> {
     return openingStore(documentRequest(client, id, schema, options)) as OpeningStore<Container<S>>;
 }

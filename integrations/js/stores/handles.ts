@@ -9,11 +9,16 @@ const MAX_RETRY_MILLIS = 30_000;
  *
  * @param type its class, for example `SharedString`
  */
-export function structureStore<T>(document: Container, handle: Handle | undefined, type: Structure<T>): Store<T | undefined> {
+export function structureStore<T>(
+    document: Container,
+    handle: Handle | undefined,
+    type: Structure<T>,
+): Store<T | undefined> {
     const read = () => {
         const found = handle && document.resolve(handle);
         return found?.kind === "structure" && Object.prototype.isPrototypeOf.call(type.prototype, found.object)
-            ? found.object as T : undefined;
+            ? (found.object as T)
+            : undefined;
     };
     // A listener for each card of a board would make every message of the document cost as much as the board is large.
     return storeOf((changed) => (handle && !read() ? document.on("channelAttached", changed) : () => {}), read);
@@ -36,20 +41,23 @@ export function blobUrlStore(document: Container, handle: Handle, type = "applic
     const listeners = new Set<() => void>();
     let result: BlobUrl = {};
     let stop: (() => void) | undefined;
-    return storeOf((listener) => {
-        const own = () => listener();
-        listeners.add(own);
-        stop ??= loadBlob(document, handle, type, (loaded) => {
-            result = loaded;
-            Array.from(listeners).forEach((each) => each());
-        });
-        return () => {
-            if (listeners.delete(own) && listeners.size === 0) {
-                stop?.();
-                [stop, result] = [undefined, {}];
-            }
-        };
-    }, () => result);
+    return storeOf(
+        (listener) => {
+            const own = () => listener();
+            listeners.add(own);
+            stop ??= loadBlob(document, handle, type, (loaded) => {
+                result = loaded;
+                Array.from(listeners).forEach((each) => each());
+            });
+            return () => {
+                if (listeners.delete(own) && listeners.size === 0) {
+                    stop?.();
+                    [stop, result] = [undefined, {}];
+                }
+            };
+        },
+        () => result,
+    );
 }
 
 /**
@@ -58,7 +66,10 @@ export function blobUrlStore(document: Container, handle: Handle, type = "applic
  * @param read makes one attempt
  */
 export function loadBlob(
-    document: Container, handle: Handle, type: string, report: (result: BlobUrl, bytes?: Uint8Array) => void,
+    document: Container,
+    handle: Handle,
+    type: string,
+    report: (result: BlobUrl, bytes?: Uint8Array) => void,
     read = (signal: AbortSignal) => document.readBlob(handle, { signal }),
 ): () => void {
     const stopped = new AbortController();
@@ -75,25 +86,31 @@ export function loadBlob(
         }
         clearTimeout(retry);
         reading = true;
-        read(stopped.signal).then((bytes) => {
-            if (!stopped.signal.aborted) {
-                url = URL.createObjectURL(new Blob([bytes], { type }));
-                report({ url }, bytes);
-            }
-        }, (error: Error & { retryable?: boolean }) => {
-            reading = false;
-            if (stopped.signal.aborted) {
-                return;
-            }
-            if (again) {
-                load();
-                return;
-            }
-            if (error.retryable && !document.disposed) {
-                retry = setTimeout(load, Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS * 2 ** failures++) * (1 + Math.random()) / 2);
-            }
-            report({ error });
-        });
+        read(stopped.signal).then(
+            (bytes) => {
+                if (!stopped.signal.aborted) {
+                    url = URL.createObjectURL(new Blob([bytes], { type }));
+                    report({ url }, bytes);
+                }
+            },
+            (error: Error & { retryable?: boolean }) => {
+                reading = false;
+                if (stopped.signal.aborted) {
+                    return;
+                }
+                if (again) {
+                    load();
+                    return;
+                }
+                if (error.retryable && !document.disposed) {
+                    retry = setTimeout(
+                        load,
+                        (Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS * 2 ** failures++) * (1 + Math.random())) / 2,
+                    );
+                }
+                report({ error });
+            },
+        );
     };
     const unsubscribe = document.on("connected", load);
     // A blob that the service has refused at first is added later than its handle.
@@ -105,12 +122,14 @@ export function loadBlob(
             return false;
         }
     };
-    const stopWaiting: (() => void) | undefined = exists() ? undefined : document.on("op", () => {
-        if (exists()) {
-            stopWaiting?.();
-            load();
-        }
-    });
+    const stopWaiting: (() => void) | undefined = exists()
+        ? undefined
+        : document.on("op", () => {
+              if (exists()) {
+                  stopWaiting?.();
+                  load();
+              }
+          });
     load();
     return () => {
         stopped.abort();

@@ -1,6 +1,13 @@
 // Documents as values that change, without a framework. The subpaths for React, Vue and Angular are built on them.
 
-export { documentStore, textStore, type DocumentOptions, type Opening, type OpeningStore, type OpenText } from "./documents.js";
+export {
+    documentStore,
+    textStore,
+    type DocumentOptions,
+    type Opening,
+    type OpeningStore,
+    type OpenText,
+} from "./documents.js";
 export { blobUrlStore, structureStore, type BlobUrl } from "./handles.js";
 export { presenceStore, type OtherValue } from "./presence.js";
 export { fullQuota, type FullQuota, type QuotaName } from "./quota.js";

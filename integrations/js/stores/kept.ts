@@ -40,9 +40,18 @@ const ifString = (value: unknown) => (typeof value === "string" ? value : undefi
 /** Returns the values of a record. */
 export function parse(record: string | null): (Kept & { readonly owner?: Attributes | undefined })[] {
     try {
-        return [JSON.parse(record ?? "[]") as unknown].flat().filter(isKept)
+        return [JSON.parse(record ?? "[]") as unknown]
+            .flat()
+            .filter(isKept)
             .map(({ name, text, words, label, key, context, competes, owner }) => ({
-                name, text, words: ifString(words), label: ifString(label), key, context, competes: competes === true, owner: isObject(owner) ? owner : undefined,
+                name,
+                text,
+                words: ifString(words),
+                label: ifString(label),
+                key,
+                context,
+                competes: competes === true,
+                owner: isObject(owner) ? owner : undefined,
             }));
     } catch {
         return [];
@@ -66,7 +75,10 @@ export class KeptValues {
     #awaited = 0;
 
     /** @param folder continues the keys of records that are not those of forms, and ends with a slash */
-    constructor(readonly container: Container, private readonly folder = "") {
+    constructor(
+        readonly container: Container,
+        private readonly folder = "",
+    ) {
         if (hasStore(container) && !container.disposed) {
             container.on("closed", ({ key }) => {
                 if (key === CLEARED) {
@@ -80,14 +92,18 @@ export class KeptValues {
     /** Returns the id of the user once the container has had a token, and also after it has closed. */
     user(): string | undefined {
         const { container } = this;
-        return (this.#userId ??= container.disposed ? undefined : ifString(container.user["id"]) ?? container.audience.myself()?.id);
+        return (this.#userId ??= container.disposed
+            ? undefined
+            : (ifString(container.user["id"]) ?? container.audience.myself()?.id));
     }
 
     #use<T>(action: (storage: Storage, prefix: string) => T): T | undefined {
         const { container } = this;
         const stored = hasStore(container);
         const user = this.user();
-        this.#prefix ??= stored ? storagePrefixOf(container) : user && tabPrefix(user, container.id, tenantOf(container));
+        this.#prefix ??= stored
+            ? storagePrefixOf(container)
+            : user && tabPrefix(user, container.id, tenantOf(container));
         try {
             const storage = globalThis.document?.defaultView?.[stored ? "localStorage" : "sessionStorage"];
             return storage && this.#prefix ? action(storage, this.#prefix + this.folder) : undefined;
@@ -100,18 +116,36 @@ export class KeptValues {
     /** Replaces the record, and returns whether that has succeeded. */
     write(values: readonly Kept[]): boolean {
         this.#ended ||= this.#written && !this.exists();
-        return values.length === 0 && !this.#written || !this.#ended && (this.#use((storage, prefix) => {
-            if (values.length === 0) {
-                storage.removeItem(prefix + this.#id);
-            } else {
-                // The keys of a tab's storage name the user already.
-                const owner = hasStore(this.container) ? workHooksOf(this.container)?.owner?.() : undefined;
-                storage.setItem(prefix + this.#id, JSON.stringify(values.map(({ name, text, words, label, key, context, competes }) =>
-                    ({ name, text, words, label, key, context, competes: competes || undefined, owner }))));
-            }
-            this.#written = values.length > 0;
-            return true;
-        }) ?? false);
+        return (
+            (values.length === 0 && !this.#written) ||
+            (!this.#ended &&
+                (this.#use((storage, prefix) => {
+                    if (values.length === 0) {
+                        storage.removeItem(prefix + this.#id);
+                    } else {
+                        // The keys of a tab's storage name the user already.
+                        const owner = hasStore(this.container) ? workHooksOf(this.container)?.owner?.() : undefined;
+                        storage.setItem(
+                            prefix + this.#id,
+                            JSON.stringify(
+                                values.map(({ name, text, words, label, key, context, competes }) => ({
+                                    name,
+                                    text,
+                                    words,
+                                    label,
+                                    key,
+                                    context,
+                                    competes: competes || undefined,
+                                    owner,
+                                })),
+                            ),
+                        );
+                    }
+                    this.#written = values.length > 0;
+                    return true;
+                }) ??
+                    false))
+        );
     }
 
     /** Whether the record is on the device. Another container may have taken it. */
@@ -148,44 +182,55 @@ export class KeptValues {
      * @param inUse returns the records of this page that must stay, or undefined if it no longer wants any
      */
     take(inUse: () => readonly (KeptValues | undefined)[] | undefined, receive: (value: Kept) => void): boolean {
-        return this.#use((storage, prefix) => {
-            // Earlier releases did not record the tenant in the storage of a tab, so their values may belong to another one.
-            const earlier = tabPrefix(this.user(), this.container.id);
-            const isOther = (key: string) => key.startsWith(earlier) && !isMultiTenant() && this.folder === ""
-                || key.startsWith(prefix) && (this.folder !== "" || !key.includes("/", prefix.length)) && key !== prefix + this.#id;
-            const hooks = workHooksOf(this.container);
-            const others = Object.keys(storage).filter(isOther);
-            const own = others.filter((key) => parse(storage.getItem(key)).every(({ owner }) => !owner || hooks?.owns?.(owner) !== false));
-            for (const key of own) {
-                const take = () => {
-                    if (inUse()?.every((each) => !each || key !== prefix + each.#id)) {
-                        const values = parse(storage.getItem(key));
-                        storage.removeItem(key);
-                        values.forEach(receive);
-                    }
-                };
-                if (this.locks && hooks) {
-                    this.#awaited++;
-                    hooks.whenLeft(key, (isLeft) => {
-                        this.#awaited--;
-                        pageChanged();
-                        if (isLeft) {
-                            take();
+        return (
+            this.#use((storage, prefix) => {
+                // Earlier releases did not record the tenant in the storage of a tab, so their values may belong to another one.
+                const earlier = tabPrefix(this.user(), this.container.id);
+                const isOther = (key: string) =>
+                    (key.startsWith(earlier) && !isMultiTenant() && this.folder === "") ||
+                    (key.startsWith(prefix) &&
+                        (this.folder !== "" || !key.includes("/", prefix.length)) &&
+                        key !== prefix + this.#id);
+                const hooks = workHooksOf(this.container);
+                const others = Object.keys(storage).filter(isOther);
+                const own = others.filter((key) =>
+                    parse(storage.getItem(key)).every(({ owner }) => !owner || hooks?.owns?.(owner) !== false),
+                );
+                for (const key of own) {
+                    const take = () => {
+                        if (inUse()?.every((each) => !each || key !== prefix + each.#id)) {
+                            const values = parse(storage.getItem(key));
+                            storage.removeItem(key);
+                            values.forEach(receive);
                         }
-                    });
-                } else {
-                    take();
+                    };
+                    if (this.locks && hooks) {
+                        this.#awaited++;
+                        hooks.whenLeft(key, (isLeft) => {
+                            this.#awaited--;
+                            pageChanged();
+                            if (isLeft) {
+                                take();
+                            }
+                        });
+                    } else {
+                        take();
+                    }
                 }
-            }
-            return own.length === others.length || hooks?.owner?.() !== undefined;
-        }) ?? false;
+                return own.length === others.length || hooks?.owner?.() !== undefined;
+            }) ?? false
+        );
     }
 }
 
 /** Whether an earlier container may have another user or tenant. If it has the same one after all, `take` finds its values. */
 export function isForeign(present: KeptValues, earlier: KeptValues): boolean {
-    const differ = (read: (each: KeptValues) => unknown) => new Set([read(present), read(earlier)].filter(Boolean)).size > 1;
+    const differ = (read: (each: KeptValues) => unknown) =>
+        new Set([read(present), read(earlier)].filter(Boolean)).size > 1;
     const isUnknown = !hasStore(present.container) && present.user() === undefined && earlier.user() !== undefined;
-    return isUnknown || differ((each) => each.user())
-        || [storagePrefixOf, tenantOf].some((read) => differ(({ container }) => read(container)));
+    return (
+        isUnknown ||
+        differ((each) => each.user()) ||
+        [storagePrefixOf, tenantOf].some((read) => differ(({ container }) => read(container)))
+    );
 }

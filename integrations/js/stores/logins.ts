@@ -27,14 +27,20 @@ const checks = new WeakMap<DocumentWork, Promise<boolean>>();
 export function userIdOf(token: string): unknown {
     try {
         const claims = atob(token.split(".")[1]!.replaceAll("-", "+").replaceAll("_", "/"));
-        return (JSON.parse(new TextDecoder().decode(Uint8Array.from(claims, (each) => each.charCodeAt(0)))) as { user?: { id?: unknown } }).user?.id;
+        return (
+            JSON.parse(new TextDecoder().decode(Uint8Array.from(claims, (each) => each.charCodeAt(0)))) as {
+                user?: { id?: unknown };
+            }
+        ).user?.id;
     } catch {
         return undefined;
     }
 }
 
 /** Returns a provider for a local-first text, whose session does not tell its user, and the function to call when that is open. */
-export function recordingLogin(provider: TokenProvider): readonly [TokenProvider, opened: (work: DocumentWork) => void] {
+export function recordingLogin(
+    provider: TokenProvider,
+): readonly [TokenProvider, opened: (work: DocumentWork) => void] {
     const login: Login = { provider };
     const fetchToken = async (request: TokenRequest) => {
         login.request ??= { ...request, refresh: false };
@@ -43,23 +49,35 @@ export function recordingLogin(provider: TokenProvider): readonly [TokenProvider
         return token;
     };
     // Opening reports a provider without that method.
-    return [typeof provider.fetchToken === "function" ? { fetchToken } : provider, (work) => textLogins.set(work, login)];
+    return [
+        typeof provider.fetchToken === "function" ? { fetchToken } : provider,
+        (work) => textLogins.set(work, login),
+    ];
 }
 
 function loginOf(work: DocumentWork): Login | undefined {
     const [options, tenantId = ""] = storesOf(workHooksOf(work.link)?.client ?? {}) ?? [];
     return options && work.id !== undefined
-        ? { provider: options.tokenProvider, request: { tenantId, documentId: work.id, refresh: false }, userId: work.userId } : textLogins.get(work);
+        ? {
+              provider: options.tokenProvider,
+              request: { tenantId, documentId: work.id, refresh: false },
+              userId: work.userId,
+          }
+        : textLogins.get(work);
 }
 
 /** Returns whether {@link checkAuthor} can ask a backend now. Nobody logs in without a network. */
-export const canCheckAuthor = (work: DocumentWork): boolean => loginOf(work)?.request !== undefined && globalThis.navigator?.onLine !== false;
+export const canCheckAuthor = (work: DocumentWork): boolean =>
+    loginOf(work)?.request !== undefined && globalThis.navigator?.onLine !== false;
 
 /* Returns undefined after a temporary failure. */
 async function ask(provider: TokenProvider, request: TokenRequest): Promise<Answer | undefined> {
     let timer: ReturnType<typeof setTimeout> | undefined;
     try {
-        const token = await Promise.race([provider.fetchToken(request), new Promise<undefined>((resolve) => (timer = setTimeout(resolve, TOKEN_MILLIS)))]);
+        const token = await Promise.race([
+            provider.fetchToken(request),
+            new Promise<undefined>((resolve) => (timer = setTimeout(resolve, TOKEN_MILLIS))),
+        ]);
         return token === undefined ? undefined : { userId: userIdOf(token), refused: false };
     } catch (error) {
         const { canRetry, retryable, userId } = Object(error) as Record<string, unknown>;
@@ -74,8 +92,11 @@ async function check(work: DocumentWork): Promise<boolean> {
     const answer = await ask(provider, request!);
     if (answer?.userId !== undefined && author !== undefined) {
         // Some providers give the same person another id in each token. A client finds that out itself, but a session does not.
-        const isOther = answer.userId !== author
-            && (answer.refused || work.container !== undefined || ((await ask(provider, request!))?.userId ?? answer.userId) === answer.userId);
+        const isOther =
+            answer.userId !== author &&
+            (answer.refused ||
+                work.container !== undefined ||
+                ((await ask(provider, request!))?.userId ?? answer.userId) === answer.userId);
         if (isOther) {
             noteOtherUser(work, answer.userId);
         } else {
@@ -108,7 +129,19 @@ export function checkAuthor(work: DocumentWork): Promise<boolean> {
  */
 export function checkLeftWork(opened?: DocumentWork): Map<DocumentWork, Promise<boolean>> {
     const present = opened && loginOf(opened)?.userId;
-    const isKnown = (work: DocumentWork) => present !== undefined && present === loginOf(work)?.userId && !isOfOtherUser(work);
-    return new Map(trackedWork().filter((work) => work !== opened && !work.shown && !work.isDraft && work.unsaved && !isKnown(work) && canCheckAuthor(work))
-        .map((work) => [work, checkAuthor(work)]));
+    const isKnown = (work: DocumentWork) =>
+        present !== undefined && present === loginOf(work)?.userId && !isOfOtherUser(work);
+    return new Map(
+        trackedWork()
+            .filter(
+                (work) =>
+                    work !== opened &&
+                    !work.shown &&
+                    !work.isDraft &&
+                    work.unsaved &&
+                    !isKnown(work) &&
+                    canCheckAuthor(work),
+            )
+            .map((work) => [work, checkAuthor(work)]),
+    );
 }

@@ -14,7 +14,8 @@ export const outdatedForms = new WeakSet<object>();
 const watched = new WeakMap<Container, Set<Listener>>();
 
 /* A view upgrades an older schema before it writes, which is no work of the user. */
-const isUpgrade = ({ operation }: UnsentEdit) => (operation as { changeset?: object[] } | null)?.changeset?.every((change) => "schema" in change) === true;
+const isUpgrade = ({ operation }: UnsentEdit) =>
+    (operation as { changeset?: object[] } | null)?.changeset?.every((change) => "schema" in change) === true;
 
 /* Reports the edits that do not fit the changed form, unless there is a store. The only listener of `onUnsentEdit` stays the page's. */
 function watchMisfits(container: Container): Set<Listener> {

@@ -44,7 +44,14 @@ export interface Piece {
     readonly needsUser: boolean;
 }
 
-type Row = readonly [kind: Piece["kind"], exists: boolean, sendable: boolean, stored: boolean, needsDocument: boolean, needsUser: boolean];
+type Row = readonly [
+    kind: Piece["kind"],
+    exists: boolean,
+    sendable: boolean,
+    stored: boolean,
+    needsDocument: boolean,
+    needsUser: boolean,
+];
 
 export function piecesOf(facts: Facts): Piece[] {
     const { hasStatus, storeWorks, error, comments, values } = facts;
@@ -60,14 +67,21 @@ export function piecesOf(facts: Facts): Piece[] {
     const typing = open && facts.typing;
     const rows: Row[] = [
         // kind        exists                          sendable    stored                    needsDocument  needsUser
-        ["edits",      open && facts.dirty,            true,       storeWorks,               true,          false],
-        ["upload",     open && facts.uploading,        true,       false,                    true,          false],
-        ["stranded",   failed && facts.dirty,          afterLogin, storeWorks,               false,         true],
-        ["returned",   current && facts.returned,      false,      storeWorks,               held,          true],
-        ["file",       hasStatus && facts.failedFiles, false,      false,                    false,         true],
-        ["comment",    comments.length > 0,            true,       returns(comments),        false,         true],
-        ["values",     values.length > 0 || typing,    typing,     returns(values),          held,          true],
+        ["edits", open && facts.dirty, true, storeWorks, true, false],
+        ["upload", open && facts.uploading, true, false, true, false],
+        ["stranded", failed && facts.dirty, afterLogin, storeWorks, false, true],
+        ["returned", current && facts.returned, false, storeWorks, held, true],
+        ["file", hasStatus && facts.failedFiles, false, false, false, true],
+        ["comment", comments.length > 0, true, returns(comments), false, true],
+        ["values", values.length > 0 || typing, typing, returns(values), held, true],
     ];
-    return rows.filter(([, exists]) => exists && !facts.cleared)
-        .map(([kind, , sendable, stored, needsDocument, needsUser]) => ({ kind, sendable, stored, needsDocument, needsUser }));
+    return rows
+        .filter(([, exists]) => exists && !facts.cleared)
+        .map(([kind, , sendable, stored, needsDocument, needsUser]) => ({
+            kind,
+            sendable,
+            stored,
+            needsDocument,
+            needsUser,
+        }));
 }

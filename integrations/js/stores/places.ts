@@ -7,13 +7,16 @@ import type { EditPlace } from "../thalweg.js";
 export const isNode = (value: unknown): value is TreeNode => isTreeNode(value);
 
 /** Whether a place is a position in a text. */
-export const isInText = ({ path, identifiers }: EditPlace): boolean => !identifiers && path.length === 1 && typeof path[0] === "number";
+export const isInText = ({ path, identifiers }: EditPlace): boolean =>
+    !identifiers && path.length === 1 && typeof path[0] === "number";
 
 /** Whether a place is an element of an array in a tree. */
-export const isElement = ({ path, identifiers }: EditPlace): boolean => identifiers !== undefined && typeof path.at(-1) === "number";
+export const isElement = ({ path, identifiers }: EditPlace): boolean =>
+    identifiers !== undefined && typeof path.at(-1) === "number";
 
 /* A field can have the name "constructor". */
-const isMap = (node: TreeNode) => (Object.getPrototypeOf(node) as { constructor: { kind: string } }).constructor.kind === "map";
+const isMap = (node: TreeNode) =>
+    (Object.getPrototypeOf(node) as { constructor: { kind: string } }).constructor.kind === "map";
 
 /** Returns the root of a tree, and the values along the path of a place for as far as the tree has them. */
 export function valuesAlong(root: unknown, { path, identifiers = [] }: EditPlace): unknown[] {
@@ -21,7 +24,11 @@ export function valuesAlong(root: unknown, { path, identifiers = [] }: EditPlace
     for (const [depth, key] of path.entries()) {
         const [parent, identifier] = [values[depth], identifiers[depth]];
         const has = (node: unknown) => isNode(node) && Object.values(node).includes(identifier);
-        const child: unknown = !isNode(parent) ? undefined : isMap(parent) ? (parent as unknown as Map<unknown, unknown>).get(key) : Reflect.get(parent, key);
+        const child: unknown = !isNode(parent)
+            ? undefined
+            : isMap(parent)
+              ? (parent as unknown as Map<unknown, unknown>).get(key)
+              : Reflect.get(parent, key);
         const found: unknown = identifier && Array.isArray(parent) && !has(child) ? parent.find(has) : child;
         if (found === undefined) {
             break;

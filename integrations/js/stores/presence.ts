@@ -12,12 +12,14 @@ export interface OtherValue<T> {
 
 /** Calls a listener when the values that others have set under a name may have changed. */
 export function watchPresence(document: Container, name: string, changed: () => void): Unsubscribe {
-    return document.disposed ? all() : all(
-        document.presence.on("*", (event) => (event.type !== "valueChanged" || event.name === name) && changed()),
-        // Names may arrive after values.
-        document.audience.on("*", changed),
-        document.on("closed", changed),
-    );
+    return document.disposed
+        ? all()
+        : all(
+              document.presence.on("*", (event) => (event.type !== "valueChanged" || event.name === name) && changed()),
+              // Names may arrive after values.
+              document.audience.on("*", changed),
+              document.on("closed", changed),
+          );
 }
 
 /**
@@ -26,8 +28,10 @@ export function watchPresence(document: Container, name: string, changed: () => 
  * @typeParam T is not checked at run time: other clients can send any JSON
  */
 export function presenceStore<T = JsonValue>(document: Container, name: string): Store<readonly OtherValue<T>[]> {
-    return storeOf((changed) => watchPresence(document, name, changed),
-        () => (document.disposed ? [] : document.presence.latest(name).others() as OtherValue<T>[]));
+    return storeOf(
+        (changed) => watchPresence(document, name, changed),
+        () => (document.disposed ? [] : (document.presence.latest(name).others() as OtherValue<T>[])),
+    );
 }
 
 /** The presence value that one component has set. */
@@ -48,7 +52,7 @@ export class OwnPresence<T> {
         const place = JSON.stringify([document.id, name]);
         this.#value = (this.#place ?? place) === place ? this.#value : undefined;
         this.#place = place;
-        const publish = this.#publish = (value: T | undefined) => {
+        const publish = (this.#publish = (value: T | undefined) => {
             if (document.disposed) {
                 return;
             }
@@ -57,7 +61,7 @@ export class OwnPresence<T> {
             } else {
                 document.presence.latest(name).set(value as JsonValue);
             }
-        };
+        });
         // Another component may set the value while this one only reads.
         if (this.#value !== undefined) {
             publish(this.#value);

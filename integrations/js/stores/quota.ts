@@ -38,7 +38,11 @@ export function waitingUploadsOf(document: object): WaitingUploads {
     return getOrAdd(waitingUploads, document, () => new WaitingUploads(document));
 }
 
-const QUOTAS = new Map<unknown, QuotaName>([["reasonStorageFull", "storage"], ["reasonDocumentsFull", "documents"], ["reasonConnectionsFull", "connections"]]);
+const QUOTAS = new Map<unknown, QuotaName>([
+    ["reasonStorageFull", "storage"],
+    ["reasonDocumentsFull", "documents"],
+    ["reasonConnectionsFull", "connections"],
+]);
 
 /** Returns the quota because of which a call such as `open`, `duplicate` or `uploadBlob` has failed, or else undefined. */
 export function fullQuota(error: unknown): QuotaName | undefined {
@@ -50,5 +54,11 @@ export function fullQuotaOf(document: object, ...keys: (string | undefined)[]): 
     const { stored, failed } = uploadRefusalsOf(document);
     const awaited = [...keys, stored].map((key) => QUOTAS.get(key)).find(Boolean);
     const quota = awaited ?? QUOTAS.get(failed);
-    return quota && { quota, waiting: awaited !== undefined, ...QUOTAS.has(stored) && { discardUploads: waitingUploadsOf(document).discard } };
+    return (
+        quota && {
+            quota,
+            waiting: awaited !== undefined,
+            ...(QUOTAS.has(stored) && { discardUploads: waitingUploadsOf(document).discard }),
+        }
+    );
 }

@@ -35,15 +35,21 @@ export function countReturned(work: DocumentWork): void {
 }
 
 /** Returns the store of the returned work that is not dismissed, oldest first. See `Container.watchReturnedWork`. */
-export function returnedWorkStore<S extends ContainerSchema>(container: Container<S>): Store<readonly ReturnedWork<S>[]> {
+export function returnedWorkStore<S extends ContainerSchema>(
+    container: Container<S>,
+): Store<readonly ReturnedWork<S>[]> {
     let all: readonly ReturnedWork<S>[] = NONE;
-    return storeOf((changed) => {
-        countReturned(workOf(container));
-        return container.watchReturnedWork((work) => {
-            all = work.length > 0 ? work : NONE;
-            changed();
-        });
-    }, () => all, Object.is);
+    return storeOf(
+        (changed) => {
+            countReturned(workOf(container));
+            return container.watchReturnedWork((work) => {
+                all = work.length > 0 ? work : NONE;
+                changed();
+            });
+        },
+        () => all,
+        Object.is,
+    );
 }
 
 interface Structure {
@@ -64,8 +70,10 @@ export function affectedBy<S extends ContainerSchema>(work: Pick<ReturnedWork<S>
 function find<S extends ContainerSchema>({ document, edits }: Pick<ReturnedWork<S>, "document" | "edits">): Affected {
     const byPath = new Map<string, UnsentEdit[]>();
     edits.forEach((edit) => byPath.get(edit.path)?.push(edit) ?? byPath.set(edit.path, [edit]));
-    const initial = Object.entries(document.initialObjects as Record<string, Structure>)
-        .map(([part, object]) => ({ part, structure: object.structure ?? object }));
+    const initial = Object.entries(document.initialObjects as Record<string, Structure>).map(([part, object]) => ({
+        part,
+        structure: object.structure ?? object,
+    }));
     const [parts, nodes, words] = [new Set<string>(), new Set<TreeNode>(), [] as string[]];
     const search = (value: unknown, part: string, owner: TreeNode | undefined): void => {
         if (isHandle(value)) {
@@ -76,7 +84,9 @@ function find<S extends ContainerSchema>({ document, edits }: Pick<ReturnedWork<
                 }
             }
         } else {
-            childrenOf(value).forEach((child) => search(child, part, isNode(value) && !Array.isArray(value) ? value : owner));
+            childrenOf(value).forEach((child) =>
+                search(child, part, isNode(value) && !Array.isArray(value) ? value : owner),
+            );
         }
     };
     for (const [path, edited] of byPath) {
@@ -89,7 +99,8 @@ function find<S extends ContainerSchema>({ document, edits }: Pick<ReturnedWork<
             passagesOf(withAccepted(document, edited)).forEach((passage) => addWords(passage, words));
             continue;
         }
-        const resolved = own || !places[0]?.identifiers ? undefined : document.resolve({ type: "__fluid_handle__", url: path });
+        const resolved =
+            own || !places[0]?.identifiers ? undefined : document.resolve({ type: "__fluid_handle__", url: path });
         const tree = own?.structure ?? (resolved?.kind === "structure" ? resolved.object : undefined);
         const root = isTree(tree) ? tree.view().root : undefined;
         for (const place of lastOf(places)) {
@@ -104,21 +115,29 @@ function find<S extends ContainerSchema>({ document, edits }: Pick<ReturnedWork<
     }
     if ([...byPath.keys()].some((path) => !initial.some(({ structure }) => structure.handle.url === path))) {
         for (const { part, structure } of initial) {
-            search(isTree(structure) ? structure.view().root : [...structure.entries?.() ?? []], part, undefined);
+            search(isTree(structure) ? structure.view().root : [...(structure.entries?.() ?? [])], part, undefined);
         }
     }
     return { parts: [...parts], nodes: [...nodes], words };
 }
 
 const isTree = (structure: unknown): structure is SharedTree => "viewWith" in Object(structure);
-const isHandle = (value: unknown): value is Handle => (value as Partial<Handle> | null | undefined)?.type === "__fluid_handle__";
+const isHandle = (value: unknown): value is Handle =>
+    (value as Partial<Handle> | null | undefined)?.type === "__fluid_handle__";
 
 function childrenOf(value: unknown): unknown[] {
-    return typeof value !== "object" || value === null ? [] : Symbol.iterator in value ? [...value as Iterable<unknown>] : Object.values(value);
+    return typeof value !== "object" || value === null
+        ? []
+        : Symbol.iterator in value
+          ? [...(value as Iterable<unknown>)]
+          : Object.values(value);
 }
 
 function addWords(value: unknown, words: string[], identifiers: readonly unknown[] = []): void {
-    if (typeof value === "number" || (typeof value === "string" && value.trim() !== "" && !identifiers.includes(value))) {
+    if (
+        typeof value === "number" ||
+        (typeof value === "string" && value.trim() !== "" && !identifiers.includes(value))
+    ) {
         words.push(String(value));
     } else if (!isHandle(value)) {
         childrenOf(value).forEach((child) => addWords(child, words, identifiers));
@@ -131,8 +150,12 @@ function nodeAt(root: unknown, place: EditPlace): TreeNode | undefined {
     const depth = path.length + (action === "remove" ? 0 : 1);
     const values = valuesAlong(root, place).slice(0, depth);
     // Without identifiers, only the value shows that an index still leads to the same node.
-    const isThere = values.length === depth && (action === "remove" || typeof value === "object" ? !inexact : values.at(-1) === value);
-    return isThere ? values.findLast((each) => isNode(each) && !Array.isArray(each)) as TreeNode | undefined : undefined;
+    const isThere =
+        values.length === depth &&
+        (action === "remove" || typeof value === "object" ? !inexact : values.at(-1) === value);
+    return isThere
+        ? (values.findLast((each) => isNode(each) && !Array.isArray(each)) as TreeNode | undefined)
+        : undefined;
 }
 
 /**
@@ -148,15 +171,26 @@ function withAccepted(document: Container, returned: readonly UnsentEdit[]): (Ed
         return sum;
     };
     returned.forEach((edit) => edit.operation === null || count(edit, 1));
-    const all = document.unsentEdits.filter(({ path }) => path === returned[0]!.path).flatMap((edit) =>
-        (count(edit, -1) >= 0 ? placesOf(document, edit) : placesOf(document, edit).map((place) => ({ ...place, accepted: true as const }))));
+    const all = document.unsentEdits
+        .filter(({ path }) => path === returned[0]!.path)
+        .flatMap((edit) =>
+            count(edit, -1) >= 0
+                ? placesOf(document, edit)
+                : placesOf(document, edit).map((place) => ({ ...place, accepted: true as const })),
+        );
     return [...counts.values()].some((left) => left > 0) ? returned.flatMap((edit) => placesOf(document, edit)) : all;
 }
 
 /** Joins the keystrokes in a string to passages, without the characters that their author has removed again. */
 function passagesOf(places: ReturnType<typeof withAccepted>): string[] {
     const passages: { start: number; text: string }[] = [];
-    for (const { action, path: [from], end: to = 0, value: text, accepted } of places) {
+    for (const {
+        action,
+        path: [from],
+        end: to = 0,
+        value: text,
+        accepted,
+    } of places) {
         if (typeof from !== "number") {
             continue;
         }
@@ -170,7 +204,7 @@ function passagesOf(places: ReturnType<typeof withAccepted>): string[] {
                 }
             } else {
                 if (!into) {
-                    passages.push(into = { start: from, text: "" });
+                    passages.push((into = { start: from, text: "" }));
                 }
                 into.text = into.text.slice(0, from - into.start) + text + into.text.slice(from - into.start);
             }

@@ -25,7 +25,8 @@ export interface Request {
     readonly isLink?: boolean;
 }
 
-const isSending = (work: DocumentWork) => work.sending || !work.closed && displaysOf(work.link).forms?.repetition.isDue === true;
+const isSending = (work: DocumentWork) =>
+    work.sending || (!work.closed && displaysOf(work.link).forms?.repetition.isDue === true);
 
 /** One wait, which all requests share that are made before its end. */
 class Wait {
@@ -56,7 +57,12 @@ class Wait {
     }
 
     /** @param failed whether the user has made a change that cannot be saved */
-    add({ key, isLink = false }: Request, documents: readonly DocumentWork[], failed: boolean, marks: readonly Mark[]): Promise<boolean> {
+    add(
+        { key, isLink = false }: Request,
+        documents: readonly DocumentWork[],
+        failed: boolean,
+        marks: readonly Mark[],
+    ): Promise<boolean> {
         this.isLink &&= isLink;
         documents.forEach((work) => this.#follow(work));
         this.#marks.push(...marks);
@@ -87,14 +93,21 @@ class Wait {
         if (!this.#documents.has(work)) {
             // Forms learn of a rejection first. Without them, it has no outcome.
             let isHarmless = false;
-            const stopOutcomes = displaysOf(container).forms?.outcomes.on((outcome) => (isHarmless = outcome !== "shown"));
+            const stopOutcomes = displaysOf(container).forms?.outcomes.on(
+                (outcome) => (isHarmless = outcome !== "shown"),
+            );
             // A new listener first gets the earlier rejections that no other has received.
-            this.#untilEnd(all(stopOutcomes, onFailedEdit(container, () => {
-                if (this.#documents.has(work) && !isHarmless) {
-                    this.#fail();
-                }
-                isHarmless = false;
-            })));
+            this.#untilEnd(
+                all(
+                    stopOutcomes,
+                    onFailedEdit(container, () => {
+                        if (this.#documents.has(work) && !isHarmless) {
+                            this.#fail();
+                        }
+                        isHarmless = false;
+                    }),
+                ),
+            );
             this.#documents.set(work, work.items("file").length);
         }
         // This sends the keys that wait for the end of a typing interval.
@@ -103,7 +116,7 @@ class Wait {
 
     #check(): void {
         const documents = [...this.#documents];
-        if (documents.some(([work, files]) => work.closed && work.link.dirty || work.items("file").length > files)) {
+        if (documents.some(([work, files]) => (work.closed && work.link.dirty) || work.items("file").length > files)) {
             this.#fail();
         } else if (this.#isMarked) {
             // The value of a hook follows the edit that has caused it, so the question does not come early.
@@ -123,7 +136,8 @@ class Wait {
     #ask(): void {
         if (!this.ended) {
             // A document that the page has left stays open for a while, but has no forms any more.
-            const describe = (problem: Problem) => [...this.#documents.keys()].map(({ link }) => displaysOf(link).forms?.describe(problem)).find(Boolean);
+            const describe = (problem: Problem) =>
+                [...this.#documents.keys()].map(({ link }) => displaysOf(link).forms?.describe(problem)).find(Boolean);
             this.#question ??= askToSend(describe, (send) => {
                 this.overruled ||= send;
                 this.#end(send);
@@ -157,9 +171,15 @@ export const isSentAnyway = (): boolean => current?.overruled === true;
  *
  * @param watch adds a listener for changes of their work
  */
-export function waitFor(request: Request, works: readonly DocumentWork[], watch: (listener: () => void) => Unsubscribe): Promise<boolean> | undefined {
+export function waitFor(
+    request: Request,
+    works: readonly DocumentWork[],
+    watch: (listener: () => void) => Unsubscribe,
+): Promise<boolean> | undefined {
     const documents = works.filter(isAwaited);
-    const failed = documents.filter(({ link }) => displaysOf(link).forms?.finishTyping(request.source, request.target) === false).length > 0 && !request.isLink;
+    const failed =
+        documents.filter(({ link }) => displaysOf(link).forms?.finishTyping(request.source, request.target) === false)
+            .length > 0 && !request.isLink;
     const marks = request.isLink ? [] : documents.flatMap(({ link }) => displaysOf(link).forms?.scripts.marked ?? []);
     if (!isRequestWaiting()) {
         if (!failed && marks.length === 0 && !documents.some(isSending)) {

@@ -93,7 +93,13 @@ class Displays {
     /** The fields and records that cannot show a value, because another release of the application stores it. */
     readonly otherFormats = new Set<object>();
     /** Called when the controls of a field have got its stored value, with their text. */
-    onShown: ((field: object, text: string, slot: { readonly format?: Format | undefined; readonly get: () => unknown }) => void) | undefined;
+    onShown:
+        | ((
+              field: object,
+              text: string,
+              slot: { readonly format?: Format | undefined; readonly get: () => unknown },
+          ) => void)
+        | undefined;
     /** By the ids of texts. Each makes an editor keep the words that a rejection has just taken back, if it can. */
     readonly editors = new Map<string, () => WaitingWork | undefined>();
     forms: Forms | undefined;
@@ -108,7 +114,11 @@ export function displaysOf(document: object): Displays {
 }
 
 /** Keeps `thalweg-status` from repeating a rejection. Call it in a listener of `onRejectedEdit`. */
-export function markShown(document: object, { edits }: Pick<RejectedEdit, "edits">, shown: Shown = { withWork: true }): void {
+export function markShown(
+    document: object,
+    { edits }: Pick<RejectedEdit, "edits">,
+    shown: Shown = { withWork: true },
+): void {
     const marks = displaysOf(document).edits;
     for (const key of edits.map(keyOf)) {
         marks.set(key, marks.get(key)?.withWork ? marks.get(key)! : shown);
@@ -119,14 +129,18 @@ export function markShown(document: object, { edits }: Pick<RejectedEdit, "edits
 }
 
 /** Returns how a control shows an edit, if one does. */
-export const markOf = (document: object, edit: UnsentEdit): Shown | undefined => displaysOf(document).edits.get(keyOf(edit));
+export const markOf = (document: object, edit: UnsentEdit): Shown | undefined =>
+    displaysOf(document).edits.get(keyOf(edit));
 
 /** Takes the edits out of returned work that the user has corrected or discarded in their controls. They would otherwise return after each reload. */
 export function settleShown(document: object, all: readonly ReturnedWork[]): void {
-    const settled = all.flatMap(({ items }) => items).flatMap(({ edits }) => edits).filter((edit) => {
-        const mark = markOf(document, edit);
-        return mark?.withWork && mark.settled?.();
-    });
+    const settled = all
+        .flatMap(({ items }) => items)
+        .flatMap(({ edits }) => edits)
+        .filter((edit) => {
+            const mark = markOf(document, edit);
+            return mark?.withWork && mark.settled?.();
+        });
     if (settled.length > 0) {
         settleEdits(document, settled);
     }

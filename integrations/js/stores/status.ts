@@ -45,20 +45,27 @@ export interface Status {
      */
     readonly returnedValues?: readonly ReturnedValue[];
     /** Why the document was closed, for example with the status 403 after access was withdrawn. */
-    readonly closed: { readonly status: number; readonly reason: string; readonly key?: string; readonly sentence?: string } | undefined;
+    readonly closed:
+        | { readonly status: number; readonly reason: string; readonly key?: string; readonly sentence?: string }
+        | undefined;
     /** Set if `useDocument` has loaded the document again. See `Container.replaceWhenOutdated`. */
-    readonly replaced: {
-        /** The closed container, which can still be read. */
-        readonly previous: Container;
-        readonly cause: "outdated" | "restored" | "recreated";
-        /** The edits that are missing in the new container, including those of earlier replacements. */
-        readonly unsentEdits: readonly UnsentEdit[];
-    } | undefined;
+    readonly replaced:
+        | {
+              /** The closed container, which can still be read. */
+              readonly previous: Container;
+              readonly cause: "outdated" | "restored" | "recreated";
+              /** The edits that are missing in the new container, including those of earlier replacements. */
+              readonly unsentEdits: readonly UnsentEdit[];
+          }
+        | undefined;
 }
 
 /** The result of `useText`, `openText`, `openTables` or `openList`. */
-export type LocalFirst = { readonly session: Session<unknown> }
-    & ({ readonly text: ValueSource } | { readonly tables: ValueSource } | { readonly list: ValueSource });
+export type LocalFirst = { readonly session: Session<unknown> } & (
+    | { readonly text: ValueSource }
+    | { readonly tables: ValueSource }
+    | { readonly list: ValueSource }
+);
 
 // Documents report these only as events, which may come before a component asks.
 const replacements = new WeakMap<Link, NonNullable<Status["replaced"]>>();
@@ -73,8 +80,16 @@ export function recordReplacement(container: Container, replaced: NonNullable<St
 
 /** Returns the connection of a document, and the object that emits `changed` after its edits. */
 export function linkAndContents(document: Container | LocalFirst): readonly [Link, ValueSource] {
-    return ["session" in document ? document.session : document,
-        "text" in document ? document.text : "tables" in document ? document.tables : "list" in document ? document.list : document];
+    return [
+        "session" in document ? document.session : document,
+        "text" in document
+            ? document.text
+            : "tables" in document
+              ? document.tables
+              : "list" in document
+                ? document.list
+                : document,
+    ];
 }
 
 /**
@@ -91,69 +106,106 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
     let storedEdits = -1;
     let deferred: DeferredEdit | undefined;
     let refusal: string | undefined;
-    return storeOf<Status>((changed) => {
-        const waits = new AbortController();
-        let syncing = false;
-        let storing = -1;
-        const update = () => {
-            const state = link.connectionState;
-            refusal = state === "connected" || state === "closed" ? undefined : refusal;
-            // A session has no event for acknowledgements.
-            if (link.dirty && !syncing && state === "connected" && contents !== link) {
-                syncing = true;
-                link.synced(waits).then(() => {
-                    syncing = false;
-                    update();
-                }, () => (syncing = false));
-            }
-            // With a connection, waiting for the store would cause a write for each keystroke. A closed document has had its last attempt.
-            if (link.dirty && storing !== edits && state !== "connected" && (state !== "closed" || work.storeWorks)) {
-                const covered = storing = edits;
-                link.stored(waits).then(() => {
-                    storedEdits = Math.max(storedEdits, covered);
-                    changed();
-                }, () => storing === covered && (storing = -1));
-            }
-            changed();
-        };
-        const edited = () => {
-            edits++;
-            // A session learns of an edit after the listeners of its contents.
-            queueMicrotask(() => waits.signal.aborted || update());
-        };
-        const emitter = ("collaborative" in contents ? contents.collaborative() : contents) as Pick<Container, "on">;
-        edited();
-        const stopRejections = "onRejectedEdit" in link ? onFailedEdit(link, (rejected) => {
-            // Plain objects are compared by their contents, but the same edit can be rejected twice.
-            rejections.set(link, Object.assign(Object.create(null) as object, rejected));
-            changed();
-        }) : undefined;
-        deferred = undefined;
-        const stopDeferrals = "onDeferredEdit" in link ? link.onDeferredEdit((edit) => {
-            deferred = edit;
-            changed();
-        }) : undefined;
-        const stopRefusals = "onDeferredEdit" in link ? link.on("reconnectScheduled", ({ key }) => {
-            refusal = key;
-            changed();
-        }) : undefined;
-        const stopUploads = "onUploadingChanged" in link ? link.onUploadingChanged(changed) : undefined;
-        // A store that has space again takes the edits for which the wait has failed.
-        const stopPage = watchPage(() => (work.storeWorks ? update() : changed()));
-        return all(recordClosing(link), stopRejections, stopDeferrals, stopRefusals, stopUploads, stopPage,
-            waitingUploadsOf(link).subscribe(changed), typed.subscribe(changed), emitter.on("changed", edited), watch(link, update), () => waits.abort());
-    }, () => ({
-        connectionState: link.connectionState,
-        dirty: link.dirty,
-        unsaved: link.dirty || lacksInput(),
-        stored: !lacksInput() && (!link.dirty || (storedEdits === edits && !storeHealthOf(link)?.failing)),
-        readOnly: link.readOnly,
-        locked: "locked" in link && link.locked,
-        rejected: rejections.get(link),
-        deferred,
-        full: fullQuotaOf(link, deferred?.key, refusal),
-        returnedValues: typed.returned,
-        closed: closingOf(link),
-        replaced: replacements.get(link),
-    }));
+    return storeOf<Status>(
+        (changed) => {
+            const waits = new AbortController();
+            let syncing = false;
+            let storing = -1;
+            const update = () => {
+                const state = link.connectionState;
+                refusal = state === "connected" || state === "closed" ? undefined : refusal;
+                // A session has no event for acknowledgements.
+                if (link.dirty && !syncing && state === "connected" && contents !== link) {
+                    syncing = true;
+                    link.synced(waits).then(
+                        () => {
+                            syncing = false;
+                            update();
+                        },
+                        () => (syncing = false),
+                    );
+                }
+                // With a connection, waiting for the store would cause a write for each keystroke. A closed document has had its last attempt.
+                if (
+                    link.dirty &&
+                    storing !== edits &&
+                    state !== "connected" &&
+                    (state !== "closed" || work.storeWorks)
+                ) {
+                    const covered = (storing = edits);
+                    link.stored(waits).then(
+                        () => {
+                            storedEdits = Math.max(storedEdits, covered);
+                            changed();
+                        },
+                        () => storing === covered && (storing = -1),
+                    );
+                }
+                changed();
+            };
+            const edited = () => {
+                edits++;
+                // A session learns of an edit after the listeners of its contents.
+                queueMicrotask(() => waits.signal.aborted || update());
+            };
+            const emitter = ("collaborative" in contents ? contents.collaborative() : contents) as Pick<
+                Container,
+                "on"
+            >;
+            edited();
+            const stopRejections =
+                "onRejectedEdit" in link
+                    ? onFailedEdit(link, (rejected) => {
+                          // Plain objects are compared by their contents, but the same edit can be rejected twice.
+                          rejections.set(link, Object.assign(Object.create(null) as object, rejected));
+                          changed();
+                      })
+                    : undefined;
+            deferred = undefined;
+            const stopDeferrals =
+                "onDeferredEdit" in link
+                    ? link.onDeferredEdit((edit) => {
+                          deferred = edit;
+                          changed();
+                      })
+                    : undefined;
+            const stopRefusals =
+                "onDeferredEdit" in link
+                    ? link.on("reconnectScheduled", ({ key }) => {
+                          refusal = key;
+                          changed();
+                      })
+                    : undefined;
+            const stopUploads = "onUploadingChanged" in link ? link.onUploadingChanged(changed) : undefined;
+            // A store that has space again takes the edits for which the wait has failed.
+            const stopPage = watchPage(() => (work.storeWorks ? update() : changed()));
+            return all(
+                recordClosing(link),
+                stopRejections,
+                stopDeferrals,
+                stopRefusals,
+                stopUploads,
+                stopPage,
+                waitingUploadsOf(link).subscribe(changed),
+                typed.subscribe(changed),
+                emitter.on("changed", edited),
+                watch(link, update),
+                () => waits.abort(),
+            );
+        },
+        () => ({
+            connectionState: link.connectionState,
+            dirty: link.dirty,
+            unsaved: link.dirty || lacksInput(),
+            stored: !lacksInput() && (!link.dirty || (storedEdits === edits && !storeHealthOf(link)?.failing)),
+            readOnly: link.readOnly,
+            locked: "locked" in link && link.locked,
+            rejected: rejections.get(link),
+            deferred,
+            full: fullQuotaOf(link, deferred?.key, refusal),
+            returnedValues: typed.returned,
+            closed: closingOf(link),
+            replaced: replacements.get(link),
+        }),
+    );
 }

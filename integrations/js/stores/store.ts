@@ -32,12 +32,17 @@ export function same(one: unknown, other: unknown): boolean {
         return false;
     }
     const prototype: unknown = Object.getPrototypeOf(one);
-    if (prototype !== Object.getPrototypeOf(other) || (prototype !== Array.prototype && prototype !== Object.prototype)) {
+    if (
+        prototype !== Object.getPrototypeOf(other) ||
+        (prototype !== Array.prototype && prototype !== Object.prototype)
+    ) {
         return false;
     }
     const entries = Object.entries(one);
-    return entries.length === Object.keys(other).length
-        && entries.every(([key, value]) => Object.hasOwn(other, key) && same(value, Reflect.get(other, key)));
+    return (
+        entries.length === Object.keys(other).length &&
+        entries.every(([key, value]) => Object.hasOwn(other, key) && same(value, Reflect.get(other, key)))
+    );
 }
 
 /** Returns a function that passes a value on, or else the previous one if both are equal. */
@@ -47,7 +52,11 @@ export function keepingEqual<T>(): (value: T, equal: (one: T, other: T) => boole
 }
 
 /** Returns the store of a function that reads mutable objects. */
-export function storeOf<T>(subscribe: Store<T>["subscribe"], read: () => T, equal: (one: T, other: T) => boolean = same): Store<T> {
+export function storeOf<T>(
+    subscribe: Store<T>["subscribe"],
+    read: () => T,
+    equal: (one: T, other: T) => boolean = same,
+): Store<T> {
     const keep = keepingEqual<T>();
     return { get: () => keep(read(), equal), subscribe };
 }

@@ -9,7 +9,10 @@ import type { UnsentDocument } from "./unsent.js";
 import { takeOver } from "./work.js";
 
 /** Documents by key, each with the streams that have its work. Without `hasEdits`, all of that waits for the user. */
-export type Listing = Map<string, { readonly document: UnsentDocument; readonly names: readonly string[]; readonly hasEdits: boolean }>;
+export type Listing = Map<
+    string,
+    { readonly document: UnsentDocument; readonly names: readonly string[]; readonly hasEdits: boolean }
+>;
 
 /** The result of sending a document. */
 export interface Attempt {
@@ -31,7 +34,9 @@ const keyOf = ({ kind, tenant, id }: UnsentDocument) => JSON.stringify([kind, te
 
 function storageKeys(prefix: string): string[] {
     try {
-        return Object.keys(localStorage).filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length));
+        return Object.keys(localStorage)
+            .filter((key) => key.startsWith(prefix))
+            .map((key) => key.slice(prefix.length));
     } catch {
         // Workers have no local storage.
         return [];
@@ -40,13 +45,16 @@ function storageKeys(prefix: string): string[] {
 
 async function heldLocks(prefix: string): Promise<string[]> {
     // Insecure origins have no locks, and a browser can refuse to use them.
-    const { held = [] } = await (navigator as Partial<Navigator>).locks?.query().catch(() => undefined) ?? {};
+    const { held = [] } = (await (navigator as Partial<Navigator>).locks?.query().catch(() => undefined)) ?? {};
     return held.flatMap(({ name = "" }) => (name.startsWith(prefix) ? [name.slice(prefix.length)] : []));
 }
 
 /** Returns the document of a stream, of a key in the local storage, or of the lock of a draft. */
 function documentOf(name: string, returned: boolean): UnsentDocument {
-    const [kind = "", tenant = "", id = ""] = name.replace(/^(stored\/\w+|typed|draft)\//, "").split("/").map(decodeURIComponent);
+    const [kind = "", tenant = "", id = ""] = name
+        .replace(/^(stored\/\w+|typed|draft)\//, "")
+        .split("/")
+        .map(decodeURIComponent);
     return {
         kind: kind === "returned" ? "doc" : kind,
         tenant,
@@ -61,7 +69,11 @@ function listingOf(names: readonly string[]): Listing {
         const own = documentOf(name, false);
         const known = all.get(keyOf(own));
         const document = documentOf(name, known?.document.returned ?? false);
-        all.set(keyOf(own), { document, names: [...known?.names ?? [], name], hasEdits: known?.hasEdits === true || !own.returned });
+        all.set(keyOf(own), {
+            document,
+            names: [...(known?.names ?? []), name],
+            hasEdits: known?.hasEdits === true || !own.returned,
+        });
     }
     return all;
 }
@@ -112,36 +124,49 @@ export class StoredWork {
     }
 
     async list(): Promise<Listing> {
-        return listingOf([...await this.#names(false), ...(await heldLocks(this.prefix)).filter((name) => name.startsWith("draft/"))]);
+        return listingOf([
+            ...(await this.#names(false)),
+            ...(await heldLocks(this.prefix)).filter((name) => name.startsWith("draft/")),
+        ]);
     }
 
     /** Lists the work of the client's user and tenant that no page has open, except to send it. */
     async listUnclaimed(): Promise<Listing> {
         const names = await this.#names(true);
         const held = await heldLocks(this.prefix);
-        return listingOf(names.filter((name) => {
-            const { tenant, id } = documentOf(name, false);
-            return tenant === this.#tenant && (!held.includes(name) || isSending(this.client, id));
-        }));
+        return listingOf(
+            names.filter((name) => {
+                const { tenant, id } = documentOf(name, false);
+                return tenant === this.#tenant && (!held.includes(name) || isSending(this.client, id));
+            }),
+        );
     }
 
     async #names(onlyOwn: boolean): Promise<string[]> {
         const { store } = this.#options;
         const own = `text/${encodeURIComponent(this.#tenant)}/`;
         // The earliest format of texts has the streams text/NAME/REPLICA, whereas the key of an open text has its tenant.
-        const streams = (await this.#listStreams(store, onlyOwn)).split("\n").filter(Boolean)
-            .map((name) => (name.startsWith("text/") && !name.startsWith(own) ? own + name.slice("text/".length) : name));
+        const streams = (await this.#listStreams(store, onlyOwn))
+            .split("\n")
+            .filter(Boolean)
+            .map((name) =>
+                name.startsWith("text/") && !name.startsWith(own) ? own + name.slice("text/".length) : name,
+            );
         // Listing has moved the last edits of service documents from the local storage to their streams, unless the database is full.
         return [...streams, ...storageKeys(this.prefix)];
     }
 
     /** Sends the documents that a function lists, and records the result of each. Returns those that remain. */
-    async sendAll(list: () => Promise<Listing>, attempts: Map<string, Attempt>, signal: AbortSignal): Promise<UnsentDocument[]> {
+    async sendAll(
+        list: () => Promise<Listing>,
+        attempts: Map<string, Attempt>,
+        signal: AbortSignal,
+    ): Promise<UnsentDocument[]> {
         const own = new Map<string, Attempt>();
         // One opening may leave the streams of other tabs, so a document is opened again while it gets fewer of them.
         const streams = new Map<string, number>();
         for (;;) {
-            const all = [...await list()];
+            const all = [...(await list())];
             const due = all.filter(([key, { names }]) => names.length < (streams.get(key) ?? Infinity));
             if (due.length === 0 || signal.aborted) {
                 return all.map(([key, { document }]) => {
@@ -152,24 +177,39 @@ export class StoredWork {
                     return attempt && "error" in attempt ? { ...document, error: attempt.error } : document;
                 });
             }
-            await Promise.all(Array.from({ length: CONCURRENT_DOCUMENTS }, async () => {
-                for (let next; !signal.aborted && (next = due.shift());) {
-                    const [key, { document, names }] = next;
-                    const attempt = await this.#send(document, names.some(isTyped), signal).catch((error: unknown) => ({ error }));
-                    // The document was loaded again, and the next opening continues there.
-                    const repeats = statusOf(attempt.error) === GONE && own.get(key)?.error === undefined;
-                    streams.set(key, repeats ? Infinity : names.length);
-                    own.set(key, isRefusal(attempt.error) ? { ...attempt, typed: [...this.#recordsIn(names).values()].flat() } : attempt);
-                }
-            }));
+            await Promise.all(
+                Array.from({ length: CONCURRENT_DOCUMENTS }, async () => {
+                    for (let next; !signal.aborted && (next = due.shift());) {
+                        const [key, { document, names }] = next;
+                        const attempt = await this.#send(document, names.some(isTyped), signal).catch(
+                            (error: unknown) => ({ error }),
+                        );
+                        // The document was loaded again, and the next opening continues there.
+                        const repeats = statusOf(attempt.error) === GONE && own.get(key)?.error === undefined;
+                        streams.set(key, repeats ? Infinity : names.length);
+                        own.set(
+                            key,
+                            isRefusal(attempt.error)
+                                ? { ...attempt, typed: [...this.#recordsIn(names).values()].flat() }
+                                : attempt,
+                        );
+                    }
+                }),
+            );
         }
     }
 
     /* Returns the user's records of comments and typed values, by their keys. */
     #recordsIn(names: readonly string[]): Map<string, Kept[]> {
         const user = this.#userId();
-        const records = names.filter(isTyped).map((name) => [this.prefix + name, parse(localStorage.getItem(this.prefix + name))] as const);
-        return new Map(records.filter(([, values]) => user !== undefined && values.every(({ owner }) => !owner || owner.id === user)));
+        const records = names
+            .filter(isTyped)
+            .map((name) => [this.prefix + name, parse(localStorage.getItem(this.prefix + name))] as const);
+        return new Map(
+            records.filter(
+                ([, values]) => user !== undefined && values.every(({ owner }) => !owner || owner.id === user),
+            ),
+        );
     }
 
     /** Deletes the edits of a service document, and the user's records among its names. */
@@ -183,7 +223,11 @@ export class StoredWork {
     }
 
     #open(id: string, signal?: AbortSignal): Promise<Container> {
-        return this.client.openExisting(id, { initialObjects: {} }, { store: this.#options.store, ...(signal && { signal }), ...reservedOpening(), ...this.#opening });
+        return this.client.openExisting(
+            id,
+            { initialObjects: {} },
+            { store: this.#options.store, ...(signal && { signal }), ...reservedOpening(), ...this.#opening },
+        );
     }
 
     async #send({ kind, tenant, id }: UnsentDocument, hasTyped: boolean, signal: AbortSignal): Promise<Attempt> {
@@ -197,7 +241,12 @@ export class StoredWork {
             throw new Error(`the document ${id} of the kind ${kind} can only be sent by opening it with its key`);
         }
         const open = (await import("../thalweg-local.js"))[OPENERS[kind as keyof typeof OPENERS]] as typeof openText;
-        const { session } = await open(id, { ...this.#options, ...this.#opening, userId: this.#userId(), signal } as TextOptions);
+        const { session } = await open(id, {
+            ...this.#options,
+            ...this.#opening,
+            userId: this.#userId(),
+            signal,
+        } as TextOptions);
         await session.synced({ signal }).finally(() => session.close());
         return {};
     }
@@ -211,7 +260,9 @@ export class StoredWork {
             container.onRejectedEdit(() => rejections++);
             for (let before = -1; before < rejections;) {
                 before = rejections;
-                await container.synced({ signal }).catch((error: unknown) => (rejections > before ? undefined : Promise.reject(error)));
+                await container
+                    .synced({ signal })
+                    .catch((error: unknown) => (rejections > before ? undefined : Promise.reject(error)));
             }
             if (hasTyped) {
                 await checkAccess(container, signal);

@@ -8,7 +8,8 @@ const OWN_TARGETS = ["", "_self", "_parent", "_top"];
 
 /** Returns whether a form or a link loads its page here. */
 function staysInWindow(element: Element): boolean {
-    const target = element.getAttribute("target") ?? document.querySelector("base[target]")?.getAttribute("target") ?? "";
+    const target =
+        element.getAttribute("target") ?? document.querySelector("base[target]")?.getAttribute("target") ?? "";
     return OWN_TARGETS.includes(target.toLowerCase()) || target === document.defaultView!.name;
 }
 
@@ -41,13 +42,21 @@ function afterListeners(event: Event, listener: () => void): void {
     const ended = new AbortController();
     const path = event.composedPath();
     for (const target of path) {
-        target.addEventListener(event.type, (each) => each === event && (event.cancelBubble || target === path.at(-1)) && listener(), ended);
+        target.addEventListener(
+            event.type,
+            (each) => each === event && (event.cancelBubble || target === path.at(-1)) && listener(),
+            ended,
+        );
     }
     setTimeout(() => ended.abort());
 }
 
 /* An event that a script has created is left alone. */
-const afterUserEvents = <Type extends Event>(target: EventTarget, type: string, listener: (event: Type) => void): Unsubscribe =>
+const afterUserEvents = <Type extends Event>(
+    target: EventTarget,
+    type: string,
+    listener: (event: Type) => void,
+): Unsubscribe =>
     listen(target, [type], (event: Type) => event.isTrusted && afterListeners(event, () => listener(event)), true);
 
 /**
@@ -56,14 +65,21 @@ const afterUserEvents = <Type extends Event>(target: EventTarget, type: string, 
  * @param wait returns undefined if the browser may submit now, and otherwise whether to submit later
  * @param sending is called before a submission that was held
  */
-export function holdSubmissions(view: Window & typeof globalThis, wait: (form: HTMLFormElement) => Promise<boolean> | undefined, sending: () => void): Unsubscribe {
+export function holdSubmissions(
+    view: Window & typeof globalThis,
+    wait: (form: HTMLFormElement) => Promise<boolean> | undefined,
+    sending: () => void,
+): Unsubscribe {
     const hold = (event: SubmitEvent) => {
         const form = event.target as HTMLFormElement;
         const copy = !event.defaultPrevented && form.isConnected ? copyOf(form, event.submitter) : undefined;
         const answer = copy && wait(form);
         if (answer) {
             // A listener may have removed the button, for example to show a spinner.
-            const entries = new view.FormData(form, (event.submitter as HTMLButtonElement | null)?.form === form ? event.submitter : null);
+            const entries = new view.FormData(
+                form,
+                (event.submitter as HTMLButtonElement | null)?.form === form ? event.submitter : null,
+            );
             event.preventDefault();
             void answer.then((send) => send && (sending(), submit(copy, entries)));
         }
@@ -74,11 +90,25 @@ export function holdSubmissions(view: Window & typeof globalThis, wait: (form: H
 /** Returns a link that does what a click is about to do, or undefined if that would not load a new page here. */
 function copyOfLink(event: MouseEvent): HTMLAnchorElement | undefined {
     // A control inside a link takes the click.
-    const link = event.composedPath().find((each) => (each as Partial<Element>).matches?.("a[href], area[href], input, label, select, summary")) as HTMLAnchorElement | undefined;
-    const isOrdinary = !event.defaultPrevented && event.button === 0 && !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey);
+    const link = event
+        .composedPath()
+        .find((each) => (each as Partial<Element>).matches?.("a[href], area[href], input, label, select, summary")) as
+        | HTMLAnchorElement
+        | undefined;
+    const isOrdinary =
+        !event.defaultPrevented &&
+        event.button === 0 &&
+        !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey);
     // The address of a link in SVG is no string.
-    if (!isOrdinary || typeof link?.href !== "string" || link.isContentEditable || link.hasAttribute("download") || !staysInWindow(link)
-        || !/^https?:/.test(link.href) || link.href.startsWith(`${document.URL.split("#")[0]}#`)) {
+    if (
+        !isOrdinary ||
+        typeof link?.href !== "string" ||
+        link.isContentEditable ||
+        link.hasAttribute("download") ||
+        !staysInWindow(link) ||
+        !/^https?:/.test(link.href) ||
+        link.href.startsWith(`${document.URL.split("#")[0]}#`)
+    ) {
         return undefined;
     }
     const copy = create("a", { href: link.href });
@@ -89,7 +119,11 @@ function copyOfLink(event: MouseEvent): HTMLAnchorElement | undefined {
 }
 
 /** Holds the clicks on links until the returned function is called. The parameters are those of `holdSubmissions`. */
-export function holdLinks({ document: page }: Window, wait: () => Promise<boolean> | undefined, leaving: () => void): Unsubscribe {
+export function holdLinks(
+    { document: page }: Window,
+    wait: () => Promise<boolean> | undefined,
+    leaving: () => void,
+): Unsubscribe {
     const hold = (event: MouseEvent) => {
         const copy = copyOfLink(event);
         const answer = copy && wait();

@@ -32,6 +32,11 @@ export interface UnsavedDocument {
  * edits, it shows only the strings. The browser asks before the page ends. A page without a client does none of this.
  */
 export function unsavedDocumentsStore(client: ThalwegClient): Store<readonly UnsavedDocument[]> {
-    return storeOf(watchPage, () => trackedWork().flatMap((work) => (work.container && work.client === client && work.unsaved && belongsTo(work)
-        ? { container: work.container, shown: work.shown, stored: !work.atRisk() } : [])));
+    return storeOf(watchPage, () =>
+        trackedWork().flatMap((work) =>
+            work.container && work.client === client && work.unsaved && belongsTo(work)
+                ? { container: work.container, shown: work.shown, stored: !work.atRisk() }
+                : [],
+        ),
+    );
 }

@@ -34,16 +34,20 @@ const POLL_MILLIS = 100;
 
 /* Waits for the uploads and edits of this page's connected documents, whose streams nobody else can send. */
 async function sendOpen(client: ThalwegClient, signal: AbortSignal): Promise<void> {
-    await Promise.allSettled(trackedWork().filter((work) => work.client === client && work.sending && !work.isDraft).map(async (work) => {
-        const isConnected = () => !work.closed && work.link.connectionState !== "disconnected";
-        while (work.uploading && isConnected() && !signal.aborted) {
-            await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
-        }
-        if (isConnected()) {
-            await work.link.synced({ signal });
-            await work.link.stored({ signal });
-        }
-    }));
+    await Promise.allSettled(
+        trackedWork()
+            .filter((work) => work.client === client && work.sending && !work.isDraft)
+            .map(async (work) => {
+                const isConnected = () => !work.closed && work.link.connectionState !== "disconnected";
+                while (work.uploading && isConnected() && !signal.aborted) {
+                    await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
+                }
+                if (isConnected()) {
+                    await work.link.synced({ signal });
+                    await work.link.stored({ signal });
+                }
+            }),
+    );
 }
 
 /**
@@ -75,7 +79,8 @@ export async function unsentDocuments(client: ThalwegClient, options: UnsentOpti
  * @returns the documents that {@link unsentDocuments} still lists. If there are none, `clearStore` loses nothing
  */
 export async function sendUnsent(
-    client: ThalwegClient, options: UnsentOptions & { readonly signal?: AbortSignal | undefined } = {},
+    client: ThalwegClient,
+    options: UnsentOptions & { readonly signal?: AbortSignal | undefined } = {},
 ): Promise<UnsentDocument[]> {
     const work = new StoredWork(client, options.store);
     const signal = options.signal ?? AbortSignal.timeout(SENDING_LIMIT_MILLIS);

@@ -25,9 +25,11 @@ export function watch(source: ValueSource, listener: () => void, nodeEvent = "tr
     if (onNode) {
         return onNode(nodeEvent, listener);
     }
-    const emitter = members?.on ? members : members?.structure ?? members?.collaborative?.();
+    const emitter = members?.on ? members : (members?.structure ?? members?.collaborative?.());
     if (!emitter?.on) {
-        throw new TypeError(`the source must be a tree node or an object of Thalweg with events, was ${String(source)}`);
+        throw new TypeError(
+            `the source must be a tree node or an object of Thalweg with events, was ${String(source)}`,
+        );
     }
     return all(emitter.on("*", listener), emitter.onReadOnlyChanged?.(listener));
 }
@@ -40,7 +42,11 @@ export function valueStore<T>(array: TreeNode & readonly T[]): Store<readonly T[
  * @param select must not edit. Return what is shown: a node or data structure in the result is compared by identity
  * @param equal by default, plain arrays and objects are compared by their contents
  */
-export function valueStore<S extends ValueSource, T>(source: S, select: (source: S) => T, equal?: (one: T, other: T) => boolean): Store<T>;
+export function valueStore<S extends ValueSource, T>(
+    source: S,
+    select: (source: S) => T,
+    equal?: (one: T, other: T) => boolean,
+): Store<T>;
 export function valueStore(source: ValueSource, select?: Select, equal?: Equal): Store<unknown> {
     return selectionStore(source, select, equal);
 }
@@ -49,12 +55,19 @@ export type Select = (source: ValueSource) => unknown;
 export type Equal = (one: unknown, other: unknown) => boolean;
 
 /** Both forms of {@link valueStore}, for functions that have the same two. */
-export function selectionStore(source: ValueSource, select: Select | undefined, equal: Equal | undefined): Store<unknown> {
+export function selectionStore(
+    source: ValueSource,
+    select: Select | undefined,
+    equal: Equal | undefined,
+): Store<unknown> {
     if (!select && !Array.isArray(source)) {
         throw new TypeError("useValue needs a function as its second argument, unless the first is an array node");
     }
-    return storeOf((changed) => watch(source, changed, select ? "treeChanged" : "nodeChanged"),
-        () => (select ? select(source) : [...(source as unknown as unknown[])]), equal);
+    return storeOf(
+        (changed) => watch(source, changed, select ? "treeChanged" : "nodeChanged"),
+        () => (select ? select(source) : [...(source as unknown as unknown[])]),
+        equal,
+    );
 }
 
 /**
@@ -64,5 +77,8 @@ export function selectionStore(source: ValueSource, select: Select | undefined, 
  */
 export function treeStore<S>(tree: SharedTree, configuration: TreeViewConfiguration<S>): Store<NodeFromSchema<S>> {
     const view = tree.viewWith(configuration, { upgradeOnWrite: true });
-    return storeOf((changed) => view.on("rootChanged", changed), () => (view.compatibility.canInitialize ? undefined as NodeFromSchema<S> : view.root));
+    return storeOf(
+        (changed) => view.on("rootChanged", changed),
+        () => (view.compatibility.canInitialize ? (undefined as NodeFromSchema<S>) : view.root),
+    );
 }

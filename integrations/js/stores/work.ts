@@ -22,7 +22,13 @@ export type Link = Container | Session<unknown>;
 /** Work that the user has done for a document, and that is not among its edits. */
 export type Item =
     /** A comment that is not sent. It is `stored` if it would survive a reload. If it `lacksThread`, only the status can show it. */
-    | { readonly kind: "comment"; readonly text: string; readonly stored: boolean; readonly discard: () => void; readonly lacksThread?: true }
+    | {
+          readonly kind: "comment";
+          readonly text: string;
+          readonly stored: boolean;
+          readonly discard: () => void;
+          readonly lacksThread?: true;
+      }
     /** Images on their way into a text. */
     | { readonly kind: "images" }
     /** An image that could not be added. */
@@ -57,13 +63,19 @@ export const page = {
     backlogs: new Set<Backlog>(),
 };
 
-export const closingOf = (link: Link): Status["closed"] => (link.connectionState === "closed" ? closings.get(link) : undefined);
+export const closingOf = (link: Link): Status["closed"] =>
+    link.connectionState === "closed" ? closings.get(link) : undefined;
 
 export function recordClosing(link: Link): Unsubscribe {
     return "state" in link
-        ? link.on("failed", ({ status, message, retryable, key, sentence = "" }) => retryable
-            || closings.set(link, { status, reason: message, ...key && { key, sentence } }))
-        : link.on("closed", ({ status, reason, key, sentence = "" }) => closings.set(link, { status, reason, ...key && { key, sentence } }));
+        ? link.on(
+              "failed",
+              ({ status, message, retryable, key, sentence = "" }) =>
+                  retryable || closings.set(link, { status, reason: message, ...(key && { key, sentence }) }),
+          )
+        : link.on("closed", ({ status, reason, key, sentence = "" }) =>
+              closings.set(link, { status, reason, ...(key && { key, sentence }) }),
+          );
 }
 
 /** The unsaved work of one container or session. */
@@ -134,7 +146,10 @@ export class DocumentWork implements Author {
     /** Its work that the service lacks. */
     get pieces(): Piece[] {
         const status = closingOf(this.link)?.status ?? 0;
-        const isReplaced = status === GONE && this.container !== undefined && (this.hasStore || workHooksOf(this.link)?.isLeft?.() !== false);
+        const isReplaced =
+            status === GONE &&
+            this.container !== undefined &&
+            (this.hasStore || workHooksOf(this.link)?.isLeft?.() !== false);
         return piecesOf({
             hasStatus: page.hasStatus,
             storeWorks: this.storeWorks,
@@ -148,7 +163,9 @@ export class DocumentWork implements Author {
             failedFiles: this.items("file").length > 0,
             typing: typedValuesOf(this.link).unsaved,
             comments: this.items("comment").map(({ stored }) => stored),
-            values: this.items("values").filter(({ exist }) => exist()).map(({ atRisk }) => !atRisk()),
+            values: this.items("values")
+                .filter(({ exist }) => exist())
+                .map(({ atRisk }) => !atRisk()),
         });
     }
 
@@ -223,7 +240,7 @@ export class DocumentWork implements Author {
         const { unsaved, closed } = this;
         workHooksOf(this.link)?.setUnsaved(unsaved);
         // An edit can be rejected after its view has ended.
-        if (this.shown || unsaved || !closed && (this.#ofHooks || this.#untrack && !this.link.readOnly)) {
+        if (this.shown || unsaved || (!closed && (this.#ofHooks || (this.#untrack && !this.link.readOnly)))) {
             this.#untrack ??= this.#track();
             if (closed) {
                 this.#clearings ??= this.#watchClearing();
@@ -246,9 +263,10 @@ export class DocumentWork implements Author {
         endWarning ??= warnBeforeLeaving();
         return all(
             recordClosing(link),
-            ...container ? (["dirty", "saved", "connected", "closed"] as const).map((event) => container.on(event, changed))
-                // The reason of its closing follows the change of its state.
-                : [session.on("connectionStateChanged", later), session.on("failed", later)],
+            ...(container
+                ? (["dirty", "saved", "connected", "closed"] as const).map((event) => container.on(event, changed))
+                : // The reason of its closing follows the change of its state.
+                  [session.on("connectionStateChanged", later), session.on("failed", later)]),
             container?.onUploadingChanged(changed),
             () => {
                 tracked.delete(this);
@@ -264,7 +282,8 @@ export class DocumentWork implements Author {
     /* `clearStore` announces itself with an empty message: DatabaseStore.java. Only open documents learn of it otherwise. */
     #watchClearing(): BroadcastChannel | undefined {
         const prefix = storagePrefixOf(this.link);
-        const channel = prefix === undefined ? undefined : new BroadcastChannel(prefix.slice(0, prefix.lastIndexOf("typed/doc/")));
+        const channel =
+            prefix === undefined ? undefined : new BroadcastChannel(prefix.slice(0, prefix.lastIndexOf("typed/doc/")));
         channel?.addEventListener("message", ({ data }) => {
             this.#cleared ||= !data;
             this.changed();
@@ -318,10 +337,18 @@ const ownWork = () => trackedWork().filter((work) => belongsTo(work));
  * @param target the element that the response replaces, if the request only reads
  * @returns undefined if there is nothing to wait for, and otherwise whether to send the request
  */
-export function awaitEdits(key: object, source = "nodeType" in key ? key as Element : undefined, target?: Element): Promise<boolean> | undefined {
+export function awaitEdits(
+    key: object,
+    source = "nodeType" in key ? (key as Element) : undefined,
+    target?: Element,
+): Promise<boolean> | undefined {
     // A search acts on no edit, so it need not wait for the connection.
     const isSearch = source?.closest("search, form[role~=search]") != null;
-    return waitFor({ key, source, target }, ownWork().filter((work) => !(isSearch && work.storeWorks && work.link.connectionState !== "connected")), watchPage);
+    return waitFor(
+        { key, source, target },
+        ownWork().filter((work) => !(isSearch && work.storeWorks && work.link.connectionState !== "connected")),
+        watchPage,
+    );
 }
 
 /**
@@ -350,8 +377,11 @@ function isAtRisk(agreed: boolean): boolean {
 
 /* A link would cancel a submission that is waiting, so the browser asks then. */
 function awaitEditsForLink(key: object): Promise<boolean> | undefined {
-    const helps = () => isRequestWaiting() || ownWork().some((work) => isAwaited(work) && (!work.storeWorks || work.uploading));
-    return !isSubmissionWaiting() && isAtRisk(false) && helps() ? waitFor({ key, isLink: true }, ownWork(), watchPage) : undefined;
+    const helps = () =>
+        isRequestWaiting() || ownWork().some((work) => isAwaited(work) && (!work.storeWorks || work.uploading));
+    return !isSubmissionWaiting() && isAtRisk(false) && helps()
+        ? waitFor({ key, isLink: true }, ownWork(), watchPage)
+        : undefined;
 }
 
 function announceEnd(): void {
@@ -375,6 +405,11 @@ function warnBeforeLeaving(): Unsubscribe {
         agreed = false;
     };
     const leaving = () => (agreed = isSentAnyway());
-    const holds = view ? [holdSubmissions(view, (form) => awaitEdits(view, form), leaving), holdLinks(view, () => awaitEditsForLink(view), leaving)] : [];
+    const holds = view
+        ? [
+              holdSubmissions(view, (form) => awaitEdits(view, form), leaving),
+              holdLinks(view, () => awaitEditsForLink(view), leaving),
+          ]
+        : [];
     return all(...holds, listen(view, ["beforeunload"], warn), listen(view, ["pagehide"], announceEnd));
 }

@@ -8,6 +8,8 @@ import { suggestionsStore, type SuggestionsState } from "./store.js";
 export type { SuggestionsState };
 
 /** Returns the suggestions of a text. They also change with the mode and the user's rights, but not with typing elsewhere. */
-export function injectSuggestions<O extends SuggestionsOptions | undefined>(options: MaybeSignal<O>): Signal<SuggestionsState | Missing<O>> {
+export function injectSuggestions<O extends SuggestionsOptions | undefined>(
+    options: MaybeSignal<O>,
+): Signal<SuggestionsState | Missing<O>> {
     return injectStore(options, suggestionsStore);
 }

@@ -9,11 +9,14 @@ import { baseAttributes, marksOf, valueOf } from "./tags.js";
 const MODULUS = 67_108_859;
 
 /** Nobody can prepare other attributes with the same sum for a factor that they do not know. */
-export const randomFactor = (): number => 2 + crypto.getRandomValues(new Uint32Array(1))[0]! % (MODULUS - 2);
+export const randomFactor = (): number => 2 + (crypto.getRandomValues(new Uint32Array(1))[0]! % (MODULUS - 2));
 
 function encoded(value: JsonValue): string {
     if (isObject(value)) {
-        return `{${Object.keys(value).sort().map((name) => encoded(name) + encoded(value[name]!)).join("")}}`;
+        return `{${Object.keys(value)
+            .sort()
+            .map((name) => encoded(name) + encoded(value[name]!))
+            .join("")}}`;
     }
     if (Array.isArray(value)) {
         return `[${value.map(encoded).join("")}]`;
@@ -26,8 +29,13 @@ export function checksumOf(id: string, spans: readonly Span[], factor: number): 
     const stretches: [number, JsonValue][] = [];
     for (const { insert, attributes = NO_ATTRIBUTES } of spans) {
         const marks = marksOf(attributes).filter(({ tag, pending }) => pending && tag.id === id);
-        const formats = marks.filter(({ kind }) => kind === "format").map(({ key, changed, before }) => [key, [before, valueOf(attributes, changed)]]);
-        const covered = [marks.some(({ kind }) => kind === "insertion") ? baseAttributes(attributes) : null, Object.fromEntries(formats)] as JsonValue;
+        const formats = marks
+            .filter(({ kind }) => kind === "format")
+            .map(({ key, changed, before }) => [key, [before, valueOf(attributes, changed)]]);
+        const covered = [
+            marks.some(({ kind }) => kind === "insertion") ? baseAttributes(attributes) : null,
+            Object.fromEntries(formats),
+        ] as JsonValue;
         const last = stretches.at(-1);
         if (last && sameJson(last[1], covered)) {
             last[0] += insert.length;

@@ -13,7 +13,8 @@ import { endAfter } from "./direct.js";
 import { isStruck } from "./inherited.js";
 import { baseAttributes, marksOf, pendingFormats, wholeKey, type Mark, type Tag } from "./tags.js";
 
-const read = (text: CollaborativeText, from: number, to: number) => text.contents(Math.max(0, from), Math.min(text.length, to)) as Span[];
+const read = (text: CollaborativeText, from: number, to: number) =>
+    text.contents(Math.max(0, from), Math.min(text.length, to)) as Span[];
 const marksIn = (spans: readonly Span[]) => spans.flatMap(({ attributes }) => marksOf(attributes));
 const depthOf = (marker: Attributes) => containersOf(combined(marker)).length;
 
@@ -26,15 +27,21 @@ export function liftingFormats(marker: Attributes = NO_ATTRIBUTES): Mark[] {
 /* Returns the tags of the content after a marker if all of it is struck. */
 function emptying(text: CollaborativeText, marker: number): Mark[] {
     const [start, first] = read(text, marker, marker + 2);
-    const content = isBlockMarker(start) && isStruck(first?.attributes) ? read(text, marker + 1, endAfter(text, marker)?.position ?? text.length) : [];
-    return content.every(({ attributes }) => isStruck(attributes)) ? marksIn(content).filter(({ kind }) => kind === "deletion") : [];
+    const content =
+        isBlockMarker(start) && isStruck(first?.attributes)
+            ? read(text, marker + 1, endAfter(text, marker)?.position ?? text.length)
+            : [];
+    return content.every(({ attributes }) => isStruck(attributes))
+        ? marksIn(content).filter(({ kind }) => kind === "deletion")
+        : [];
 }
 
 /* Returns the deletions of the line feed at a position and of the marker after it. Deleting goes on beyond a block that it has removed. */
 function struckBoundary(text: CollaborativeText, position: number): Mark[] {
     const [end, marker] = read(text, position, position + 2);
     return end?.insert === BLOCK_END && isBlockMarker(marker) && cellsOf(marker!.attributes).length === 0
-        ? marksIn([end, marker!]).filter(({ kind }) => kind === "deletion") : [];
+        ? marksIn([end, marker!]).filter(({ kind }) => kind === "deletion")
+        : [];
 }
 
 /* Returns the tags that a change can continue, the best first. */
@@ -47,11 +54,20 @@ function candidates(text: CollaborativeText, { at, length, edits }: Change): Mar
     return [
         ...(length > 0 ? read(text, at, at + length).flatMap(({ attributes }) => liftingFormats(attributes)) : []),
         ...marksIn(read(text, at - reach, at + length + reach)).filter(({ kind }) => kind !== "format"),
-        ...(edits.every((edit) => "delete" in edit) ? [at - 2, at + length].flatMap((position) => struckBoundary(text, position)) : []),
+        ...(edits.every((edit) => "delete" in edit)
+            ? [at - 2, at + length].flatMap((position) => struckBoundary(text, position))
+            : []),
     ];
 }
 
 /** Returns the tag of a suggestion that the changes of one command continue. */
-export function continuedTag(text: CollaborativeText, changes: readonly Change[], isOwn: (mark: Mark) => boolean): Tag | undefined {
-    return changes.reduce<Tag | undefined>((found, change) => found ?? candidates(text, change).find((mark) => mark.pending && isOwn(mark))?.tag, undefined);
+export function continuedTag(
+    text: CollaborativeText,
+    changes: readonly Change[],
+    isOwn: (mark: Mark) => boolean,
+): Tag | undefined {
+    return changes.reduce<Tag | undefined>(
+        (found, change) => found ?? candidates(text, change).find((mark) => mark.pending && isOwn(mark))?.tag,
+        undefined,
+    );
 }

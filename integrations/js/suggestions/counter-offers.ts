@@ -35,7 +35,9 @@ export class CounterOffers {
             if (tag) {
                 this.#inserting.set(tag.id, this.#inserting.get(tag.id) ?? tag);
                 struck.push(...deletions.map((id): [string, string] => [id, tag.id]));
-                adjacent.slice(adjacent.lastIndexOf(tag.id) + 1 || adjacent.length).forEach((inner) => this.#add(inner, tag.id));
+                adjacent
+                    .slice(adjacent.lastIndexOf(tag.id) + 1 || adjacent.length)
+                    .forEach((inner) => this.#add(inner, tag.id));
             }
             adjacent = !tag || insert.includes("\n") ? [] : adjacent;
             if (tag && !insert.endsWith("\n")) {
@@ -57,8 +59,16 @@ export class CounterOffers {
 
     /** Returns for each declined replacement the tags of the counter-offers that take it over, sorted by id. */
     successors(declined: ReadonlySet<string>): Map<string, Tag[]> {
-        return new Map([...declined].filter((id) => this.#deleting.has(id)).map((id) => [id,
-            [...reachable([id], this.#counterOffers, (each) => declined.has(each))].filter((each) => !declined.has(each)).toSorted()
-                .map((each) => this.#inserting.get(each)!)]));
+        return new Map(
+            [...declined]
+                .filter((id) => this.#deleting.has(id))
+                .map((id) => [
+                    id,
+                    [...reachable([id], this.#counterOffers, (each) => declined.has(each))]
+                        .filter((each) => !declined.has(each))
+                        .toSorted()
+                        .map((each) => this.#inserting.get(each)!),
+                ]),
+        );
     }
 }

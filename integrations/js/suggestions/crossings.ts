@@ -15,12 +15,15 @@ export const isBlockMarker = (span: Span | undefined): boolean => typeof span?.a
 /** Returns the cells around the block of a marker, outermost first. */
 export function cellsOf(marker: Attributes | undefined): { row: Enclosure; cell: Enclosure }[] {
     const containers = containersOf(combined(marker ?? {}));
-    return containers.flatMap((row, i) => (row.type === "tableRow" && containers[i + 1] ? [{ row, cell: containers[i + 1]! }] : []));
+    return containers.flatMap((row, i) =>
+        row.type === "tableRow" && containers[i + 1] ? [{ row, cell: containers[i + 1]! }] : [],
+    );
 }
 
 /* Returns the markers of a range and of the tables that it touches. */
 function markersAround(text: CollaborativeText, from: number, to: number): Attributes[] {
-    const markers = (start: number, end: number) => (text.contents(start, end) as Span[]).filter(isBlockMarker).map(({ attributes }) => attributes!);
+    const markers = (start: number, end: number) =>
+        (text.contents(start, end) as Span[]).filter(isBlockMarker).map(({ attributes }) => attributes!);
     const isOutside = (marker: Attributes) => cellsOf(marker).length === 0;
     for (let size = WINDOW; ; size *= 2) {
         const [start, end] = [Math.max(0, from - size), Math.min(text.length, to + size)];
@@ -33,11 +36,19 @@ function markersAround(text: CollaborativeText, from: number, to: number): Attri
 }
 
 /** Returns whether all blocks of the cell around a marker are inserted, or struck, by a suggestion. */
-export function isInSuggestedCell(text: CollaborativeText, position: number, marker: Attributes, kind: Mark["kind"]): boolean {
+export function isInSuggestedCell(
+    text: CollaborativeText,
+    position: number,
+    marker: Attributes,
+    kind: Mark["kind"],
+): boolean {
     const has = (each: Attributes) => markOfKind(each, kind) !== undefined;
     const keyOf = (each: Attributes) => JSON.stringify(cellsOf(each).map(({ row, cell }) => [row.id, cell.id]));
-    return has(marker) && cellsOf(marker).length > 0
-        && markersAround(text, position, position).every((each) => has(each) || keyOf(each) !== keyOf(marker));
+    return (
+        has(marker) &&
+        cellsOf(marker).length > 0 &&
+        markersAround(text, position, position).every((each) => has(each) || keyOf(each) !== keyOf(marker))
+    );
 }
 
 export interface Crossing {
@@ -49,24 +60,34 @@ export interface Crossing {
 
 /** Returns the inserted markers that are in a suggested or struck row or column. */
 export function crossingsOf(text: CollaborativeText, edits: readonly Edit[]): Map<Edit, Crossing> {
-    const inserted = edits.filter((edit): edit is Span => "insert" in edit && isBlockMarker(edit) && cellsOf(edit.attributes).length > 0);
+    const inserted = edits.filter(
+        (edit): edit is Span => "insert" in edit && isBlockMarker(edit) && cellsOf(edit.attributes).length > 0,
+    );
     const crossings = new Map<Edit, Crossing>();
     if (inserted.length === 0) {
         return crossings;
     }
     const { at, length } = changesOf(edits, 1)[0]!;
-    const keysOf = (marker: Attributes | undefined) => cellsOf(marker).filter(({ row, cell }) => row.id !== undefined && cell.id !== undefined)
-        .map(({ row, cell }) => [`column ${cell.id}`, `row ${row.id}`, JSON.stringify([row.id, cell.id])] as const);
+    const keysOf = (marker: Attributes | undefined) =>
+        cellsOf(marker)
+            .filter(({ row, cell }) => row.id !== undefined && cell.id !== undefined)
+            .map(({ row, cell }) => [`column ${cell.id}`, `row ${row.id}`, JSON.stringify([row.id, cell.id])] as const);
     const common = new Map<string, Attributes>();
     for (const marker of markersAround(text, at, at + length)) {
         const tags = existenceTags(marker);
         for (const key of keysOf(marker).flat()) {
-            common.set(key, Object.fromEntries(Object.entries(common.get(key) ?? tags).filter(([name]) => name in tags)));
+            common.set(
+                key,
+                Object.fromEntries(Object.entries(common.get(key) ?? tags).filter(([name]) => name in tags)),
+            );
         }
     }
     for (const edit of inserted) {
         const keys = keysOf(edit.attributes);
-        const tags = Object.assign({}, ...keys.flatMap(([column, row]) => [common.get(column), common.get(row)])) as Attributes;
+        const tags = Object.assign(
+            {},
+            ...keys.flatMap(([column, row]) => [common.get(column), common.get(row)]),
+        ) as Attributes;
         if (Object.keys(tags).length > 0) {
             crossings.set(edit, { tags, isNew: !common.has(keys.at(-1)![2]) });
         }

@@ -28,16 +28,26 @@ export function joined(edits: readonly Edit[]): Edit[] {
 }
 
 /* Returns the changes that decline some tags of a character and give it those of counter-offers, or undefined if it is removed. */
-function declining(stored: Attributes, marks: readonly Mark[], successors: ReadonlyMap<string, readonly Tag[]>): Attributes | undefined {
-    const next = (kind: Mark["kind"]) => marks.flatMap((mark) => mark.kind === kind && successors.get(mark.tag.id) || []);
+function declining(
+    stored: Attributes,
+    marks: readonly Mark[],
+    successors: ReadonlyMap<string, readonly Tag[]>,
+): Attributes | undefined {
+    const next = (kind: Mark["kind"]) =>
+        marks.flatMap((mark) => (mark.kind === kind && successors.get(mark.tag.id)) || []);
     const [inserter] = next("insertion");
-    const changes: Record<string, JsonValue> = { ...declined(marks.filter(({ kind, pending }) => kind === "format" && pending)), ...removing(marks), ...(inserter && { [INSERTION]: inserter }) };
+    const changes: Record<string, JsonValue> = {
+        ...declined(marks.filter(({ kind, pending }) => kind === "format" && pending)),
+        ...removing(marks),
+        ...(inserter && { [INSERTION]: inserter }),
+    };
     for (const tag of next("deletion")) {
         if (!Object.hasOwn(withChanges(stored, changes), DELETION + tag.author)) {
             changes[DELETION + tag.author] = tag;
         }
     }
-    const removes = inserter ? marksOf(withChanges(stored, changes)).some(({ kind, tag }) => kind === "deletion" && tag.id === inserter.id)
+    const removes = inserter
+        ? marksOf(withChanges(stored, changes)).some(({ kind, tag }) => kind === "deletion" && tag.id === inserter.id)
         : marks.some(({ kind }) => kind === "insertion");
     return removes ? undefined : changes;
 }
@@ -52,7 +62,12 @@ const removing = (marks: readonly Mark[]): Attributes => Object.fromEntries(mark
  *
  * @param alone whether all other suggestions stay as they are, also offers and counter-offers
  */
-export function decide(contents: readonly Edit[], given: ReadonlySet<string>, accept: boolean, alone: boolean): Decision {
+export function decide(
+    contents: readonly Edit[],
+    given: ReadonlySet<string>,
+    accept: boolean,
+    alone: boolean,
+): Decision {
     const counterOffers = new CounterOffers(contents as Span[]);
     const ids = accept && !alone ? counterOffers.withOffers(given) : given;
     const successors = !accept && !alone ? counterOffers.successors(ids) : new Map<string, Tag[]>();
@@ -64,16 +79,39 @@ export function decide(contents: readonly Edit[], given: ReadonlySet<string>, ac
         named.forEach((id) => tagged.get(id)!.push(span));
         return { length: span.insert.length, stored: span.attributes ?? {}, marks, named };
     });
-    const decided = new Map<string, JsonValue>([...tagged].map(([id, own]) =>
-        [id, { id, length: own.reduce((sum, { insert }) => sum + insert.length, 0), checksum: checksumOf(id, own, factor) }]));
+    const decided = new Map<string, JsonValue>(
+        [...tagged].map(([id, own]) => [
+            id,
+            {
+                id,
+                length: own.reduce((sum, { insert }) => sum + insert.length, 0),
+                checksum: checksumOf(id, own, factor),
+            },
+        ]),
+    );
     const steps: Edit[][] = [];
     for (let i = 0; spans.some(({ named }) => i < named.length); i++) {
-        steps.push(spans.map(({ length, named }) =>
-            ({ retain: length, ...(i < named.length && { attributes: { [DECIDED]: decided.get(named[i]!)! } }) })));
+        steps.push(
+            spans.map(({ length, named }) => ({
+                retain: length,
+                ...(i < named.length && { attributes: { [DECIDED]: decided.get(named[i]!)! } }),
+            })),
+        );
     }
-    steps.push(spans.map(({ length, stored, marks }) => {
-        const changes = !accept ? declining(stored, marks, successors) : marks.some(({ kind }) => kind === "deletion") ? undefined : removing(marks);
-        return changes ? { retain: length, ...(marks.length > 0 && { attributes: { ...changes, [DECIDED]: null } }) } : { delete: length };
-    }));
-    return { steps: steps.map(joined), marks: spans.flatMap(({ marks }) => marks).filter(({ tag }) => given.has(tag.id)) };
+    steps.push(
+        spans.map(({ length, stored, marks }) => {
+            const changes = !accept
+                ? declining(stored, marks, successors)
+                : marks.some(({ kind }) => kind === "deletion")
+                  ? undefined
+                  : removing(marks);
+            return changes
+                ? { retain: length, ...(marks.length > 0 && { attributes: { ...changes, [DECIDED]: null } }) }
+                : { delete: length };
+        }),
+    );
+    return {
+        steps: steps.map(joined),
+        marks: spans.flatMap(({ marks }) => marks).filter(({ tag }) => given.has(tag.id)),
+    };
 }

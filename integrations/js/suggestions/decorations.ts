@@ -26,7 +26,13 @@ const colorOf = ({ kind, color }: Colored) => color ?? `var(--thalweg-${kind}, $
 /* An application may take the colour from other users, and it becomes a part of a style. */
 function colored(mark: Mark, colors: AuthorColors | undefined): Colored {
     const color = colors?.({ id: mark.tag.author, name: mark.tag.name });
-    return { ...mark, color: typeof color === "string" && /^[\w\s#%.,/()-]+$/.test(color) && !/url|image|src/i.test(color) ? color : undefined };
+    return {
+        ...mark,
+        color:
+            typeof color === "string" && /^[\w\s#%.,/()-]+$/.test(color) && !/url|image|src/i.test(color)
+                ? color
+                : undefined,
+    };
 }
 
 /*
@@ -39,40 +45,67 @@ function styleOf(mark: Colored): string {
     const layer = (color: string) => `linear-gradient(${color}, ${color})`;
     const tint = layer(`color-mix(in srgb, ${colorOf(mark)} 16%, transparent)`);
     // In one colour, only the line distinguishes an insertion from a format.
-    return `background-image: ${layer(colorOf(mark))}, ${tint}; background-size: 100% ${own && kind === "format" ? 0 : 2}px, auto; background-repeat: no-repeat; `
-        + `background-position: 0 ${kind === "deletion" ? 58 : 100}%, 0 0; `
-        + "-webkit-print-color-adjust: exact; print-color-adjust: exact; forced-color-adjust: preserve-parent-color";
+    return (
+        `background-image: ${layer(colorOf(mark))}, ${tint}; background-size: 100% ${own && kind === "format" ? 0 : 2}px, auto; background-repeat: no-repeat; ` +
+        `background-position: 0 ${kind === "deletion" ? 58 : 100}%, 0 0; ` +
+        "-webkit-print-color-adjust: exact; print-color-adjust: exact; forced-color-adjust: preserve-parent-color"
+    );
 }
 
 const labelsOf = ({ tag }: Mark) => ({ "data-suggestion": tag.id, "data-author": tag.name, title: tag.name });
-const specOf = ({ kind, tag }: Mark, shape: string): Spec => ({ suggestion: tag.id, key: `${shape} ${kind} ${tag.id} ${tag.name}` });
+const specOf = ({ kind, tag }: Mark, shape: string): Spec => ({
+    suggestion: tag.id,
+    key: `${shape} ${kind} ${tag.id} ${tag.name}`,
+});
 
 function inline(from: number, to: number, mark: Colored): Decoration {
     const { kind } = mark;
-    const attributes = { nodeName: "span", class: `thalweg-${kind}`, style: styleOf(mark), role: kind === "format" ? undefined : kind, ...labelsOf(mark) };
+    const attributes = {
+        nodeName: "span",
+        class: `thalweg-${kind}`,
+        style: styleOf(mark),
+        role: kind === "format" ? undefined : kind,
+        ...labelsOf(mark),
+    };
     // Most typing at the end of an insertion continues it, and then needs no new decoration.
     return Decoration.inline(from, to, attributes, { ...specOf(mark, "inline"), inclusiveEnd: kind === "insertion" });
 }
 
 /* A decoration of the block itself would be passed for each block that ProseMirror draws. */
 function pilcrow(position: number, mark: Colored): Decoration {
-    return Decoration.widget(position, ({ dom }) => {
-        const element = dom.ownerDocument.createElement("span");
-        Object.entries({ class: `thalweg-block-${mark.kind}`, ...labelsOf(mark) }).forEach(([name, value]) => element.setAttribute(name, value));
-        element.style.cssText = `${styleOf(mark)}; user-select: none`;
-        element.textContent = "¶";
-        return element;
-    }, { ...specOf(mark, "end"), side: 1, marks: [] });
+    return Decoration.widget(
+        position,
+        ({ dom }) => {
+            const element = dom.ownerDocument.createElement("span");
+            Object.entries({ class: `thalweg-block-${mark.kind}`, ...labelsOf(mark) }).forEach(([name, value]) =>
+                element.setAttribute(name, value),
+            );
+            element.style.cssText = `${styleOf(mark)}; user-select: none`;
+            element.textContent = "¶";
+            return element;
+        },
+        { ...specOf(mark, "end"), side: 1, marks: [] },
+    );
 }
 
 function outline(from: number, to: number, mark: Colored): Decoration {
     const style = `outline: 2px ${mark.kind === "deletion" ? "dashed" : "solid"} ${colorOf(mark)}; outline-offset: 2px`;
-    return Decoration.node(from, to, { class: `thalweg-block-${mark.kind}`, style, ...labelsOf(mark) }, specOf(mark, "node"));
+    return Decoration.node(
+        from,
+        to,
+        { class: `thalweg-block-${mark.kind}`, style, ...labelsOf(mark) },
+        specOf(mark, "node"),
+    );
 }
 
 /** Returns the decorations for the part of a run that is in a range of whole blocks. The state must have the present text. */
-export function decorationsOf(state: EditorState, { from, span, marks: stored }: Run, range: TextRange, runs: Runs,
-    colors: AuthorColors | undefined): Decoration[] {
+export function decorationsOf(
+    state: EditorState,
+    { from, span, marks: stored }: Run,
+    range: TextRange,
+    runs: Runs,
+    colors: AuthorColors | undefined,
+): Decoration[] {
     const marks = stored.map((mark) => colored(mark, colors));
     const decorations: Decoration[] = [];
     const at = (offset: number) => toEditorPosition(state, offset)!;
@@ -86,21 +119,40 @@ export function decorationsOf(state: EditorState, { from, span, marks: stored }:
             const leaf = inside.parent.inlineContent ? null : inside.nodeBefore;
             // The line feed before it shows a split or a join. That of a whole block gets an equal pilcrow.
             const [previous] = runs.within(start - 1, start);
-            const isShown = ({ kind, tag }: Mark) => kind !== "format" && previous?.span?.insert.endsWith(BLOCK_END)
-                && previous.marks.some((mark) => mark.kind === kind && mark.tag.id === tag.id);
-            decorations.push(...(leaf?.isLeaf ? marks.map((mark) => outline(inside.pos - 1, inside.pos, mark))
-                : inside.parent.inlineContent ? marks.filter((mark) => !isShown(mark)).map((mark) => pilcrow(inside.end(), mark)) : []));
+            const isShown = ({ kind, tag }: Mark) =>
+                kind !== "format" &&
+                previous?.span?.insert.endsWith(BLOCK_END) &&
+                previous.marks.some((mark) => mark.kind === kind && mark.tag.id === tag.id);
+            decorations.push(
+                ...(leaf?.isLeaf
+                    ? marks.map((mark) => outline(inside.pos - 1, inside.pos, mark))
+                    : inside.parent.inlineContent
+                      ? marks.filter((mark) => !isShown(mark)).map((mark) => pilcrow(inside.end(), mark))
+                      : []),
+            );
         } else if (part === BLOCK_END) {
             const end = at(start);
-            decorations.push(...(state.doc.resolve(end).parent.inlineContent ? marks.map((mark) => pilcrow(end, mark)) : []));
+            decorations.push(
+                ...(state.doc.resolve(end).parent.inlineContent ? marks.map((mark) => pilcrow(end, mark)) : []),
+            );
         } else {
             const [first, last] = [at(start), at(start + part.length)];
             let image: number | undefined;
             if (part === MARKER && first < last) {
                 // An inline image may be shown as a block.
-                state.doc.nodesBetween(first, last, ({ isBlock, isLeaf }, position) => void (image = isBlock && isLeaf ? position : image));
+                state.doc.nodesBetween(
+                    first,
+                    last,
+                    ({ isBlock, isLeaf }, position) => void (image = isBlock && isLeaf ? position : image),
+                );
             }
-            decorations.push(...(first < last ? marks.map((mark) => (image === undefined ? inline(first, last, mark) : outline(image, image + 1, mark))) : []));
+            decorations.push(
+                ...(first < last
+                    ? marks.map((mark) =>
+                          image === undefined ? inline(first, last, mark) : outline(image, image + 1, mark),
+                      )
+                    : []),
+            );
         }
     }
     return decorations;

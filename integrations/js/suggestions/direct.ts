@@ -21,9 +21,11 @@ import { DELETION, INSERTION, marksOf, type Mark } from "./tags.js";
 /* How many characters are read at first in search of the start of a block. */
 const WINDOW = 256;
 /* In scripts without spaces between words, a word would continue to the end of the sentence. */
-const WORD = /^(?:(?![\p{sc=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])[\p{L}\p{M}\p{N}])+$/u;
+const WORD =
+    /^(?:(?![\p{sc=Han}\p{scx=Hiragana}\p{scx=Katakana}\p{sc=Thai}\p{sc=Lao}\p{sc=Khmer}\p{sc=Myanmar}])[\p{L}\p{M}\p{N}])+$/u;
 
-const read = (text: CollaborativeText, from: number, to: number) => text.contents(Math.max(0, from), Math.min(text.length, to)) as Span[];
+const read = (text: CollaborativeText, from: number, to: number) =>
+    text.contents(Math.max(0, from), Math.min(text.length, to)) as Span[];
 const insertionOf = (span: Span | undefined) => markOfKind(span?.attributes, "insertion")?.tag;
 
 /** The marker or the end of a block. */
@@ -68,17 +70,23 @@ interface Kept extends Delimiter {
 /* Returns edits that also remove these tags. */
 function withoutTagsOf(edits: readonly Edit[], delimiters: readonly Kept[]): readonly Edit[] {
     return delimiters.reduce((all, { position, attributes, kind }) => {
-        const removal = Object.fromEntries(marksOf(attributes).filter((mark) => mark.kind === kind).map(({ key }) => [key, null]));
+        const removal = Object.fromEntries(
+            marksOf(attributes)
+                .filter((mark) => mark.kind === kind)
+                .map(({ key }) => [key, null]),
+        );
         const rest = position + 1 - all.reduce((sum, edit) => sum + consumed(edit), 0);
         let passed = 0;
         return [...all, ...(rest > 0 ? [{ retain: rest }] : [])].flatMap((edit: Edit): Edit[] => {
             const offset = position - passed;
             passed += consumed(edit);
-            return !("retain" in edit) || offset < 0 || position >= passed ? [edit] : [
-                { ...edit, retain: offset },
-                { retain: 1, attributes: { ...edit.attributes, ...removal } },
-                { ...edit, retain: passed - position - 1 },
-            ].filter(({ retain }) => retain > 0);
+            return !("retain" in edit) || offset < 0 || position >= passed
+                ? [edit]
+                : [
+                      { ...edit, retain: offset },
+                      { retain: 1, attributes: { ...edit.attributes, ...removal } },
+                      { ...edit, retain: passed - position - 1 },
+                  ].filter(({ retain }) => retain > 0);
         });
     }, edits);
 }
@@ -90,7 +98,12 @@ class Replacement {
     /* Whether it puts whole blocks between others. */
     readonly #isBetweenBlocks: boolean;
 
-    constructor(private readonly text: CollaborativeText, private readonly from: number, private readonly to: number, private readonly inserted: readonly Span[]) {
+    constructor(
+        private readonly text: CollaborativeText,
+        private readonly from: number,
+        private readonly to: number,
+        private readonly inserted: readonly Span[],
+    ) {
         [this.#previous, this.#next] = [read(text, from - 1, from)[0], read(text, to, to + 1)[0]];
         this.#isBetweenBlocks = isBlockMarker(inserted[0]) && (this.#previous?.insert ?? BLOCK_END) === BLOCK_END;
     }
@@ -101,11 +114,14 @@ class Replacement {
         const [before, after] = [insertionOf(previous), insertionOf(next)];
         if (this.#isBetweenBlocks) {
             // In a table, the row and the column decide.
-            return !moved && before && before.id === after?.id && cellsOf(this.inserted[0]!.attributes).length === 0 ? previous : undefined;
+            return !moved && before && before.id === after?.id && cellsOf(this.inserted[0]!.attributes).length === 0
+                ? previous
+                : undefined;
         }
         if (moved) {
             // Moved words must outlive the suggestion around them.
-            const marker = before && after && !this.#outlives("insertion") ? markerBefore(this.text, this.from) : undefined;
+            const marker =
+                before && after && !this.#outlives("insertion") ? markerBefore(this.text, this.from) : undefined;
             return markOfKind(marker, "insertion") && cellsOf(marker).length > 0 ? previous : undefined;
         }
         const replaced = read(this.text, this.from, this.to);
@@ -119,18 +135,29 @@ class Replacement {
             return previous;
         }
         // Between the struck and the new words of a replacement.
-        return after && !isBlockMarker(next) && marksOf(previous?.attributes).some(({ kind, tag }) => kind === "deletion" && tag.id === after.id) ? next : undefined;
+        return after &&
+            !isBlockMarker(next) &&
+            marksOf(previous?.attributes).some(({ kind, tag }) => kind === "deletion" && tag.id === after.id)
+            ? next
+            : undefined;
     }
 
     /** Whether it puts words directly behind those that a suggestion has struck. */
     followsStruck(offer: Span | undefined): boolean {
-        return this.inserted.every((span) => !isBlockMarker(span) && !span.insert.includes(BLOCK_END)) && this.#previous?.insert !== BLOCK_END
-            && marksOf(this.#previous?.attributes).some(({ kind, tag }) => kind === "deletion" && tag.id === insertionOf(offer)?.id);
+        return (
+            this.inserted.every((span) => !isBlockMarker(span) && !span.insert.includes(BLOCK_END)) &&
+            this.#previous?.insert !== BLOCK_END &&
+            marksOf(this.#previous?.attributes).some(
+                ({ kind, tag }) => kind === "deletion" && tag.id === insertionOf(offer)?.id,
+            )
+        );
     }
 
     /* Whether it has words without a tag of a kind. */
     #outlives(kind: Mark["kind"]): boolean {
-        return this.inserted.some((span) => !isBlockMarker(span) && span.insert !== BLOCK_END && !markOfKind(span.attributes, kind));
+        return this.inserted.some(
+            (span) => !isBlockMarker(span) && span.insert !== BLOCK_END && !markOfKind(span.attributes, kind),
+        );
     }
 
     /**
@@ -153,30 +180,63 @@ class Replacement {
         const { insert, attributes = NO_ATTRIBUTES } = span;
         if (!isBlockMarker(span)) {
             const isStart = !this.#previous || isBlockMarker(this.#previous);
-            const source = this.from < this.to ? read(this.text, this.from, this.from + 1)[0] : isStart ? this.#next : this.#previous;
-            return insert === BLOCK_END || source?.attributes?.$block !== undefined || source?.attributes?.$embed !== undefined
-                ? {} : formatTags(source?.attributes, attributes);
+            const source =
+                this.from < this.to
+                    ? read(this.text, this.from, this.from + 1)[0]
+                    : isStart
+                      ? this.#next
+                      : this.#previous;
+            return insert === BLOCK_END ||
+                source?.attributes?.$block !== undefined ||
+                source?.attributes?.$embed !== undefined
+                ? {}
+                : formatTags(source?.attributes, attributes);
         }
         if (!this.#isBetweenBlocks) {
-            return this.inserted.findLast(isBlockMarker) === span ? formatTags(markerBefore(this.text, this.from), attributes) : {};
+            return this.inserted.findLast(isBlockMarker) === span
+                ? formatTags(markerBefore(this.text, this.from), attributes)
+                : {};
         }
         // Enter at the edge of a block.
         const isEmpty = this.inserted.length === 2 && this.inserted[1]!.insert === BLOCK_END;
-        return isEmpty ? { ...formatTags(this.#next?.attributes, attributes), ...formatTags(markerBefore(this.text, this.from), attributes) } : {};
+        return isEmpty
+            ? {
+                  ...formatTags(this.#next?.attributes, attributes),
+                  ...formatTags(markerBefore(this.text, this.from), attributes),
+              }
+            : {};
     }
 }
 
 /** Returns the stored edits for words that an author suggests in one block. If the author has struck their cell, it stays now. */
-export function keepingCell(text: CollaborativeText, stored: readonly Edit[], { at, length, edits }: Change, author: string): readonly Edit[] {
+export function keepingCell(
+    text: CollaborativeText,
+    stored: readonly Edit[],
+    { at, length, edits }: Change,
+    author: string,
+): readonly Edit[] {
     const key = DELETION + author;
-    return withoutTagsOf(stored, new Replacement(text, at, at + length, edits.filter((edit) => "insert" in edit)).keptDelimiters("deletion")
-        .filter(({ attributes }) => key in attributes).map((each) => ({ ...each, attributes: { [key]: each.attributes[key]! } })));
+    return withoutTagsOf(
+        stored,
+        new Replacement(
+            text,
+            at,
+            at + length,
+            edits.filter((edit) => "insert" in edit),
+        )
+            .keptDelimiters("deletion")
+            .filter(({ attributes }) => key in attributes)
+            .map((each) => ({ ...each, attributes: { [key]: each.attributes[key]! } })),
+    );
 }
 
 /** Returns the first of the suggested characters that some edits delete, if they change nothing else. */
 export function deletedOffer(text: CollaborativeText, edits: readonly Edit[]): Span | undefined {
     const [change, ...further] = changesOf(edits, Infinity);
-    const deleted = change?.edits.every((edit) => "delete" in edit) && further.length === 0 ? read(text, change.at, change.at + change.length) : [];
+    const deleted =
+        change?.edits.every((edit) => "delete" in edit) && further.length === 0
+            ? read(text, change.at, change.at + change.length)
+            : [];
     return deleted.every(insertionOf) ? deleted[0] : undefined;
 }
 
@@ -187,7 +247,13 @@ export function deletedOffer(text: CollaborativeText, edits: readonly Edit[]): S
  * @param recomposes whether they change the draft of an input method
  * @param offer the {@link deletedOffer} of the edits before. Words in its place replace it, or they would join the struck ones, as in "3060"
  */
-export function direct(text: CollaborativeText, edits: readonly Edit[], moved: boolean, recomposes: boolean, offer?: Span): Translation {
+export function direct(
+    text: CollaborativeText,
+    edits: readonly Edit[],
+    moved: boolean,
+    recomposes: boolean,
+    offer?: Span,
+): Translation {
     const crossings = moved ? undefined : crossingsOf(text, edits);
     const added = new Map<Edit, { existence: Attributes; formats: Attributes }>();
     const kept: Kept[] = [];
@@ -198,15 +264,24 @@ export function direct(text: CollaborativeText, edits: readonly Edit[], moved: b
             inserted.push(edit);
         } else if ("retain" in edit && inserted.length > 0) {
             const replacement = new Replacement(text, from, to, inserted);
-            const host = replacement.host(moved, recomposes) ?? (!moved && replacement.followsStruck(offer) ? offer : undefined);
+            const host =
+                replacement.host(moved, recomposes) ?? (!moved && replacement.followsStruck(offer) ? offer : undefined);
             const inside: Attributes = host ? { [INSERTION]: host.attributes![INSERTION]! } : {};
-            kept.push(...replacement.keptDelimiters("deletion"), ...(moved ? replacement.keptDelimiters("insertion") : []));
+            kept.push(
+                ...replacement.keptDelimiters("deletion"),
+                ...(moved ? replacement.keptDelimiters("insertion") : []),
+            );
             let ofCell: Attributes = {};
             for (const [i, span] of inserted.entries()) {
                 if (isBlockMarker(span)) {
                     const { tags = {}, isNew = false } = crossings?.get(span) ?? {};
                     // New words are never struck.
-                    ofCell = isNew && inserted[i + 1]?.insert === BLOCK_END ? tags : INSERTION in tags ? { [INSERTION]: tags[INSERTION]! } : {};
+                    ofCell =
+                        isNew && inserted[i + 1]?.insert === BLOCK_END
+                            ? tags
+                            : INSERTION in tags
+                              ? { [INSERTION]: tags[INSERTION]! }
+                              : {};
                 }
                 const existence = { ...ofCell, ...inside };
                 added.set(span, { existence, formats: moved ? {} : replacement.formats(span) });
@@ -218,11 +293,20 @@ export function direct(text: CollaborativeText, edits: readonly Edit[], moved: b
     }
     const stored = edits.map((edit) => {
         const tags = added.get(edit);
-        return tags ? { ...edit, attributes: { ...tags.existence, ...tags.formats, ...(edit as Span).attributes } } : edit;
+        return tags
+            ? { ...edit, attributes: { ...tags.existence, ...tags.formats, ...(edit as Span).attributes } }
+            : edit;
     });
     // The editor needs the tags of formats, to remove them with the next change of their attributes.
     const hasFormats = [...added.values()].some(({ formats }) => Object.keys(formats).length > 0);
-    const correction = !hasFormats ? [] : edits.flatMap((edit): Edit[] =>
-        ("insert" in edit ? [{ retain: edit.insert.length, attributes: added.get(edit)!.formats }] : "retain" in edit ? [{ retain: edit.retain }] : []));
+    const correction = !hasFormats
+        ? []
+        : edits.flatMap((edit): Edit[] =>
+              "insert" in edit
+                  ? [{ retain: edit.insert.length, attributes: added.get(edit)!.formats }]
+                  : "retain" in edit
+                    ? [{ retain: edit.retain }]
+                    : [],
+          );
     return { stored: completingMoves(text, withoutTagsOf(stored, kept)), correction };
 }

@@ -20,8 +20,14 @@ export const specOf = (decoration: Decoration) => decoration.spec as Spec;
 /** Returns the ids of the suggestions that are highlighted at a range of the editor, by default its selection. */
 export function suggestionsAt(state: EditorState, range: TextRange = state.selection): string[] {
     // Each selected cell is a range of its own.
-    const ranges = range instanceof Selection ? range.ranges.map(({ $from, $to }) => ({ from: $from.pos, to: $to.pos })) : [range];
-    const found = ranges.flatMap(({ from, to }) => key.getState(state)?.decorations.find(from, to)
-        .filter((each) => from === to || each.from === each.to || each.from < to && from < each.to) ?? []);
+    const ranges =
+        range instanceof Selection ? range.ranges.map(({ $from, $to }) => ({ from: $from.pos, to: $to.pos })) : [range];
+    const found = ranges.flatMap(
+        ({ from, to }) =>
+            key
+                .getState(state)
+                ?.decorations.find(from, to)
+                .filter((each) => from === to || each.from === each.to || (each.from < to && from < each.to)) ?? [],
+    );
     return [...new Set(found.toSorted((one, other) => one.from - other.from).map((each) => specOf(each).suggestion))];
 }

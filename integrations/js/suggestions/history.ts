@@ -19,9 +19,19 @@ export type Reversal =
     /** `inserted` has the characters if it withdraws their insertion. */
     | { readonly delete: number; readonly inserted?: Span | undefined }
     /** `struck` has the characters if it withdraws their deletion, and `declined` if it would after the undo of a decline. */
-    | { readonly retain: number; readonly attributes?: Attributes; readonly struck?: Span | undefined; readonly declined?: Span | undefined }
+    | {
+          readonly retain: number;
+          readonly attributes?: Attributes;
+          readonly struck?: Span | undefined;
+          readonly declined?: Span | undefined;
+      }
     /** An empty one with `lost` stands for struck or inserted characters that have been removed since. */
-    | { readonly insert: string; readonly attributes?: Attributes; readonly lost?: Span; readonly wasInserted?: boolean };
+    | {
+          readonly insert: string;
+          readonly attributes?: Attributes;
+          readonly lost?: Span;
+          readonly wasInserted?: boolean;
+      };
 
 interface Step {
     /** They apply to the text after all later steps have been reverted. */
@@ -64,8 +74,16 @@ class Reader {
             return edit;
         }
         const cut = <Text extends Span>(span: Text) => ({ ...span, insert: span.insert.slice(from, from + length) });
-        return "insert" in edit ? cut(edit) : "delete" in edit ? { delete: length, inserted: edit.inserted && cut(edit.inserted) }
-            : { ...edit, retain: length, struck: edit.struck && cut(edit.struck), declined: edit.declined && cut(edit.declined) };
+        return "insert" in edit
+            ? cut(edit)
+            : "delete" in edit
+              ? { delete: length, inserted: edit.inserted && cut(edit.inserted) }
+              : {
+                    ...edit,
+                    retain: length,
+                    struck: edit.struck && cut(edit.struck),
+                    declined: edit.declined && cut(edit.declined),
+                };
     }
 }
 
@@ -73,7 +91,12 @@ function append(edits: Reversal[], edit: Reversal): void {
     const last = edits.at(-1);
     if (last && isPlain(last) && isPlain(edit)) {
         edits[edits.length - 1] = { retain: last.retain + edit.retain };
-    } else if (last && "delete" in last && "delete" in edit && sameJson(last.inserted?.attributes ?? null, edit.inserted?.attributes ?? null)) {
+    } else if (
+        last &&
+        "delete" in last &&
+        "delete" in edit &&
+        sameJson(last.inserted?.attributes ?? null, edit.inserted?.attributes ?? null)
+    ) {
         const inserted = last.inserted && { ...last.inserted, insert: last.inserted.insert + edit.inserted!.insert };
         edits[edits.length - 1] = { delete: last.delete + edit.delete, inserted };
     } else {
@@ -93,10 +116,18 @@ function compose(first: readonly Reversal[], second: readonly Reversal[]): Rever
             const length = Math.min(one.rest, other.rest);
             const [earlier, later] = [one.take(length), other.take(length)];
             if ("retain" in later && "insert" in earlier) {
-                append(result, { insert: earlier.insert, attributes: withChanges(earlier.attributes ?? {}, later.attributes ?? {}) });
+                append(result, {
+                    insert: earlier.insert,
+                    attributes: withChanges(earlier.attributes ?? {}, later.attributes ?? {}),
+                });
             } else if ("retain" in later && "retain" in earlier) {
                 const [struck, declined] = [later.struck ?? earlier.struck, later.declined ?? earlier.declined];
-                append(result, { retain: length, attributes: { ...earlier.attributes, ...later.attributes }, struck, declined });
+                append(result, {
+                    retain: length,
+                    attributes: { ...earlier.attributes, ...later.attributes },
+                    struck,
+                    declined,
+                });
             } else if ("retain" in earlier) {
                 append(result, later);
             }
@@ -106,7 +137,11 @@ function compose(first: readonly Reversal[], second: readonly Reversal[]): Rever
 }
 
 /* Returns the tag that a step has written, which is the last one, if other attributes have it, too. */
-function sharedMark(kind: Mark["kind"], written: Attributes | undefined, other: Attributes | undefined): Mark | undefined {
+function sharedMark(
+    kind: Mark["kind"],
+    written: Attributes | undefined,
+    other: Attributes | undefined,
+): Mark | undefined {
     const mark = marksOf(written).findLast((each) => each.kind === kind);
     return mark && marksOf(other).find(({ key, tag }) => key === mark.key && tag.id === mark.tag.id);
 }
@@ -114,7 +149,8 @@ function sharedMark(kind: Mark["kind"], written: Attributes | undefined, other: 
 /* Returns the tag of lost characters if an insertion has them with it, as when a decision or their deletion is undone. */
 function returningMark(edit: Reversal, inserted: Span): Mark | undefined {
     return "lost" in edit && edit.lost && inserted.insert.includes(edit.lost.insert)
-        ? sharedMark(edit.wasInserted ? "insertion" : "deletion", edit.lost.attributes, inserted.attributes) : undefined;
+        ? sharedMark(edit.wasInserted ? "insertion" : "deletion", edit.lost.attributes, inserted.attributes)
+        : undefined;
 }
 
 /** Returns edits as they apply after a change that stays, and that change without the tags and characters that these edits withdraw. */
@@ -146,7 +182,9 @@ function after(edits: readonly Reversal[], change: readonly Edit[]): [Reversal[]
             const length = Math.min(own.rest, other.rest);
             const [edit, changed] = [own.take(length), other.done ? other.take(length) : pass(length)];
             if ("retain" in changed && "retain" in edit && !isPlain(edit as Reversal)) {
-                const kept = Object.entries(edit.attributes ?? {}).filter(([key]) => !Object.hasOwn(changed.attributes ?? {}, key));
+                const kept = Object.entries(edit.attributes ?? {}).filter(
+                    ([key]) => !Object.hasOwn(changed.attributes ?? {}, key),
+                );
                 const span = edit.struck ?? edit.declined;
                 const back = sharedMark("deletion", span?.attributes, changed.attributes);
                 const attributes = Object.fromEntries(back ? [...kept, [back.key, null]] : kept) as Attributes;
@@ -175,16 +213,30 @@ function inverseOf(text: CollaborativeText, edits: readonly Edit[]): Reversal[] 
         const from = position;
         position += consumed(edit);
         if ("insert" in edit || isPlain(edit)) {
-            append(result, !("insert" in edit) ? { retain: position - from }
-                : { delete: edit.insert.length, inserted: markOfKind(edit.attributes, "insertion") && edit });
+            append(
+                result,
+                !("insert" in edit)
+                    ? { retain: position - from }
+                    : { delete: edit.insert.length, inserted: markOfKind(edit.attributes, "insertion") && edit },
+            );
             continue;
         }
         for (const { insert, attributes = NO_ATTRIBUTES } of text.contents(from, position) as Span[]) {
             const changes = "delete" in edit ? undefined : (edit as { attributes: Attributes }).attributes;
-            const previous = Object.keys(changes ?? {}).map((key) => [key, valueOf(attributes, key)] as const).filter(([key, value]) => !sameJson(value, changes![key]));
+            const previous = Object.keys(changes ?? {})
+                .map((key) => [key, valueOf(attributes, key)] as const)
+                .filter(([key, value]) => !sameJson(value, changes![key]));
             const strikes = isStruck(changes) && !markOfKind(attributes, "insertion");
-            append(result, !changes ? { insert, attributes }
-                : { retain: insert.length, attributes: Object.fromEntries(previous), struck: strikes ? { insert, attributes: withChanges(attributes, changes) } : undefined });
+            append(
+                result,
+                !changes
+                    ? { insert, attributes }
+                    : {
+                          retain: insert.length,
+                          attributes: Object.fromEntries(previous),
+                          struck: strikes ? { insert, attributes: withChanges(attributes, changes) } : undefined,
+                      },
+            );
         }
     }
     return result;
@@ -199,7 +251,8 @@ function follow(steps: readonly Step[], change: readonly Edit[]): void {
     }
 }
 
-const idsIn = (edits: readonly Edit[]): string[] => edits.flatMap((edit) => marksOf("attributes" in edit ? edit.attributes : undefined)).map(({ tag }) => tag.id);
+const idsIn = (edits: readonly Edit[]): string[] =>
+    edits.flatMap((edit) => marksOf("attributes" in edit ? edit.attributes : undefined)).map(({ tag }) => tag.id);
 
 /** How steps are reverted. */
 export interface Reverter {
@@ -214,7 +267,10 @@ export class History implements SuggestingUndo {
     readonly #redo: Step[] = [];
     #capturing = false;
 
-    constructor(private readonly text: CollaborativeText, private readonly reverter: Reverter) {}
+    constructor(
+        private readonly text: CollaborativeText,
+        private readonly reverter: Reverter,
+    ) {}
 
     record(stored: readonly Edit[], decideAgain?: Adopted["decideAgain"]): void {
         const edits = inverseOf(this.text, stored);
@@ -263,12 +319,17 @@ export class History implements SuggestingUndo {
         }
         const { ids, decideAgain } = step;
         const edits = step.edits.filter((edit) => !("lost" in edit));
-        const isRefused = !decideAgain && (edits.length < step.edits.length || ![...ids].every((id) => this.reverter.canChange(id)));
+        const isRefused =
+            !decideAgain && (edits.length < step.edits.length || ![...ids].every((id) => this.reverter.canChange(id)));
         const decision = again ? decideAgain?.() : undefined;
         // The remaining steps expect the text to have these edits.
-        const { stored, correction } = isRefused || again && decideAgain
-            ? { stored: decision?.edits ?? [], correction: compose(inverseOf(this.text, edits), decision?.edits ?? []) }
-            : this.reverter.translate(edits, decideAgain !== undefined);
+        const { stored, correction } =
+            isRefused || (again && decideAgain)
+                ? {
+                      stored: decision?.edits ?? [],
+                      correction: compose(inverseOf(this.text, edits), decision?.edits ?? []),
+                  }
+                : this.reverter.translate(edits, decideAgain !== undefined);
         follow(from, correction);
         const inverse = inverseOf(this.text, stored);
         if (inverse.every(isPlain)) {

@@ -129,7 +129,11 @@ export class Suggestions {
         runsOf.set(this, this.#runs);
         // All strings behind the handles of a part have its name.
         const isInitial = Object.values(container.initialObjects).includes(text);
-        identitiesOf.set(this, () => ("id" in container && container.id && this.#user ? [this.#user.id, container.id, isInitial ? this.#part : text.handle.url] : undefined));
+        identitiesOf.set(this, () =>
+            "id" in container && container.id && this.#user
+                ? [this.#user.id, container.id, isInitial ? this.#part : text.handle.url]
+                : undefined,
+        );
         suggesters.set(this, {
             text: this.#text,
             string: text,
@@ -137,10 +141,16 @@ export class Suggestions {
             writable: () => (this.#suggesting ? this.canSuggest : this.canEdit || this.canSuggest),
             suggesting: () => this.suggesting,
             sizeOf: (id) => this.#runs.sizeOf(id),
-            translate: (edits, moved, recomposes) => (this.suggesting ? this.#suggested(edits, this.#user!)
-                : this.#runs.isEmpty ? { stored: edits, correction: [] } : this.#direct(edits, moved, recomposes)),
-            write: (stored, origin) => (this.suggesting || stored === this.#counterOffer?.stored ? this.#writeSuggested(stored, origin)
-                : this.#text.apply(stored, { origin })),
+            translate: (edits, moved, recomposes) =>
+                this.suggesting
+                    ? this.#suggested(edits, this.#user!)
+                    : this.#runs.isEmpty
+                      ? { stored: edits, correction: [] }
+                      : this.#direct(edits, moved, recomposes),
+            write: (stored, origin) =>
+                this.suggesting || stored === this.#counterOffer?.stored
+                    ? this.#writeSuggested(stored, origin)
+                    : this.#text.apply(stored, { origin }),
             undoManager: () => this.#history(),
             editors: this.#editors,
         });
@@ -148,14 +158,19 @@ export class Suggestions {
 
     #direct(edits: readonly Edit[], moved: boolean, recomposes: boolean): Translation {
         const plain = direct(this.#text, edits, moved, recomposes, this.#deletedOffer);
-        this.#deletedOffer = edits.some((edit) => "insert" in edit) ? undefined : deletedOffer(this.#text, edits) ?? this.#deletedOffer;
+        this.#deletedOffer = edits.some((edit) => "insert" in edit)
+            ? undefined
+            : (deletedOffer(this.#text, edits) ?? this.#deletedOffer);
         const user = this.#counters && !moved && !suggesters.get(this)!.cutting ? this.#user : undefined;
         return user && isCounterOffer(this.#text, edits, plain.stored, user.id, this.#counterOffer?.id)
-            ? (this.#counterOffer = this.#suggested(edits, user)) : plain;
+            ? (this.#counterOffer = this.#suggested(edits, user))
+            : plain;
     }
 
     #suggested(edits: readonly Edit[], user: Author): Translation & { readonly id: string } {
-        return (this.#counters ? extendedOffer(this.#text, edits, user) : undefined) ?? translate(this.#text, edits, user);
+        return (
+            (this.#counters ? extendedOffer(this.#text, edits, user) : undefined) ?? translate(this.#text, edits, user)
+        );
     }
 
     get #user(): Author | undefined {
@@ -163,8 +178,13 @@ export class Suggestions {
     }
 
     #may(right: "canEdit" | "canSuggest"): boolean {
-        return !this.#container.disposed && !this.#text.readOnly
-            && (this.#part === undefined ? permits(this.#container, this.#string, right === "canSuggest") : this.#container[right](this.#part));
+        return (
+            !this.#container.disposed &&
+            !this.#text.readOnly &&
+            (this.#part === undefined
+                ? permits(this.#container, this.#string, right === "canSuggest")
+                : this.#container[right](this.#part))
+        );
     }
 
     /** Whether this client may change the text directly, and accept and decline all suggestions. */
@@ -183,7 +203,10 @@ export class Suggestions {
      */
     canDecline(id: string): boolean {
         const author = this.#runs.authorOf(id);
-        return author !== undefined && (this.canEdit || this.canSuggest && author === this.#user!.id && !this.#isCountered(id));
+        return (
+            author !== undefined &&
+            (this.canEdit || (this.canSuggest && author === this.#user!.id && !this.#isCountered(id)))
+        );
     }
 
     /* Without the deletion of this replacement, a counter-offer of another user would add its words to the original ones. */
@@ -208,7 +231,7 @@ export class Suggestions {
      *   another tab, or after a reload.
      */
     get suggesting(): boolean {
-        return this.#suggesting || !this.canEdit && this.canSuggest;
+        return this.#suggesting || (!this.canEdit && this.canSuggest);
     }
 
     set suggesting(suggesting: boolean) {
@@ -264,11 +287,16 @@ export class Suggestions {
         };
         const container = this.#container;
         this.#switched.add(schedule);
-        return all(this.#runs.listen(schedule), container.onReadOnlyChanged(schedule), container.on("connected", schedule),
-            container.on("closed", schedule), () => {
+        return all(
+            this.#runs.listen(schedule),
+            container.onReadOnlyChanged(schedule),
+            container.on("connected", schedule),
+            container.on("closed", schedule),
+            () => {
                 open = false;
                 this.#switched.delete(schedule);
-            });
+            },
+        );
     }
 
     /**
@@ -280,14 +308,23 @@ export class Suggestions {
      */
     suggest(edits: readonly Edit[]): string {
         if (!this.canSuggest) {
-            throw refused(this.#user ? "this client may not suggest changes of the text, or the document is closed" : "suggesting needs the option user, or a token with a user");
+            throw refused(
+                this.#user
+                    ? "this client may not suggest changes of the text, or the document is closed"
+                    : "suggesting needs the option user, or a token with a user",
+            );
         }
-        const key = edits.flatMap((edit) => Object.keys("attributes" in edit ? edit.attributes ?? {} : {})).find((each) => !isFormattable(each));
+        const key = edits
+            .flatMap((edit) => Object.keys("attributes" in edit ? (edit.attributes ?? {}) : {}))
+            .find((each) => !isFormattable(each));
         if (key !== undefined) {
             throw invalid(`the attribute ${JSON.stringify(key)} cannot be suggested`);
         }
         const { id, stored } = translate(this.#text, edits, this.#user!);
-        this.#adopt({ edits: stored, write: (origin) => this.#container.edit(() => this.#writeSuggested(stored, origin)) });
+        this.#adopt({
+            edits: stored,
+            write: (origin) => this.#container.edit(() => this.#writeSuggested(stored, origin)),
+        });
         return id;
     }
 
@@ -333,7 +370,9 @@ export class Suggestions {
             throw invalid(`alone must be a boolean, was ${JSON.stringify(alone)}`);
         }
         if (!this.canEdit && (accept || !this.canSuggest)) {
-            throw refused(`this client may not ${accept ? "accept" : "decline"} suggestions, or the document is closed`);
+            throw refused(
+                `this client may not ${accept ? "accept" : "decline"} suggestions, or the document is closed`,
+            );
         }
         const chosen = new Set(ids);
         // A user who may only suggest cannot write the tags of others.
@@ -342,7 +381,9 @@ export class Suggestions {
         const { marks } = decision;
         const foreign = this.canEdit ? undefined : marks.find(({ tag }) => tag.author !== this.#user!.id);
         if (foreign) {
-            throw refused(`this client may decline only its own suggestions, but ${foreign.tag.id} is by ${foreign.tag.author}`);
+            throw refused(
+                `this client may decline only its own suggestions, but ${foreign.tag.id} is by ${foreign.tag.author}`,
+            );
         }
         const countered = this.canEdit ? undefined : ids.find((id) => this.#isCountered(id));
         if (countered) {
@@ -376,7 +417,16 @@ export class Suggestions {
     }
 
     #writeSuggested(stored: readonly Edit[], origin: unknown): void {
-        writeSuggested({ text: this.#text, author: this.#user!, canEdit: this.canEdit, endBatch: () => this.#container.edit(() => {}) }, stored, origin);
+        writeSuggested(
+            {
+                text: this.#text,
+                author: this.#user!,
+                canEdit: this.canEdit,
+                endBatch: () => this.#container.edit(() => {}),
+            },
+            stored,
+            origin,
+        );
     }
 
     /* A user who may decide also takes a decision back directly. */
@@ -384,16 +434,19 @@ export class Suggestions {
         const text = this.#text;
         return new History(text, {
             canChange: (id) => this.#runs.authorOf(id) !== undefined && !this.#isCountered(id),
-            translate: (edits, isDecision) => (isDecision && this.canEdit ? { stored: edits, correction: [] }
-                : translateReversal(text, edits, this.#user!, this.canEdit)),
-            write: (stored, isDecision, origin) => this.#container.edit(() => {
-                if (isDecision && this.canEdit) {
-                    requirePending(text, stored, origin, ({ pending }) => pending);
-                    text.apply(stored, { origin });
-                } else {
-                    writeReversal(text, this.#user!.id, stored, origin);
-                }
-            }),
+            translate: (edits, isDecision) =>
+                isDecision && this.canEdit
+                    ? { stored: edits, correction: [] }
+                    : translateReversal(text, edits, this.#user!, this.canEdit),
+            write: (stored, isDecision, origin) =>
+                this.#container.edit(() => {
+                    if (isDecision && this.canEdit) {
+                        requirePending(text, stored, origin, ({ pending }) => pending);
+                        text.apply(stored, { origin });
+                    } else {
+                        writeReversal(text, this.#user!.id, stored, origin);
+                    }
+                }),
         });
     }
 
@@ -413,7 +466,13 @@ export class Suggestions {
         if (!range) {
             throw refused(`the text has no suggestion ${id}`);
         }
-        return startThread(comments, this.list().find((each) => each.id === id)!, range, body, options);
+        return startThread(
+            comments,
+            this.list().find((each) => each.id === id)!,
+            range,
+            body,
+            options,
+        );
     }
 
     /** Returns the thread that {@link comment} has started. If two users have done so at the same time, it is one of both. */

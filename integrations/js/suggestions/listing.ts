@@ -66,11 +66,22 @@ export interface Listed {
 const plain = (text: string) => text.replaceAll(MARKER, "").replaceAll(LINE_BREAK, "\n");
 
 /** Returns the words after a position if a span that ends there starts a block, and has a suggested format. */
-export function blockTextOf(text: CollaborativeText, end: number, span: Span, marks: readonly Mark[]): string | undefined {
-    if (!span.insert.endsWith(MARKER) || typeof span.attributes?.$block !== "string" || !marks.some(({ kind }) => kind === "format")) {
+export function blockTextOf(
+    text: CollaborativeText,
+    end: number,
+    span: Span,
+    marks: readonly Mark[],
+): string | undefined {
+    if (
+        !span.insert.endsWith(MARKER) ||
+        typeof span.attributes?.$block !== "string" ||
+        !marks.some(({ kind }) => kind === "format")
+    ) {
         return undefined;
     }
-    const following = (text.contents(end, Math.min(text.length, end + MAX_BLOCK_TEXT)) as Span[]).map(({ insert }) => insert).join("");
+    const following = (text.contents(end, Math.min(text.length, end + MAX_BLOCK_TEXT)) as Span[])
+        .map(({ insert }) => insert)
+        .join("");
     return plain(following.split(BLOCK_END, 1)[0]!.replace(/[\uD800-\uDBFF]$/, ""));
 }
 
@@ -85,9 +96,19 @@ function addNodes(nodes: SuggestedNode[], { insert, attributes = NO_ATTRIBUTES }
         } else if (part !== MARKER) {
             nodes.push({ type: "text", text: plain(part), attributes: {}, marks, containers: [] });
         } else if (type !== undefined) {
-            const own = Object.fromEntries(entries.filter(([key]) => key.startsWith("$.")).map(([key, value]) => [key.slice(2), value]));
-            const around = (Array.isArray(shown.$in) ? shown.$in as JsonValue[] : []).map((entry) => membersOf(entry).type);
-            nodes.push({ type, text: "", attributes: own, marks, containers: around.filter((each) => typeof each === "string") });
+            const own = Object.fromEntries(
+                entries.filter(([key]) => key.startsWith("$.")).map(([key, value]) => [key.slice(2), value]),
+            );
+            const around = (Array.isArray(shown.$in) ? (shown.$in as JsonValue[]) : []).map(
+                (entry) => membersOf(entry).type,
+            );
+            nodes.push({
+                type,
+                text: "",
+                attributes: own,
+                marks,
+                containers: around.filter((each) => typeof each === "string"),
+            });
         }
     }
 }
@@ -102,10 +123,16 @@ function formatsOf(id: string, runs: readonly Listed[]): SuggestedFormat[] {
             continue;
         }
         const { insert, attributes = NO_ATTRIBUTES } = span!;
-        const [old, now] = [combined(withoutTags(withChanges(attributes, declined(own)))), combined(withoutTags(attributes))];
+        const [old, now] = [
+            combined(withoutTags(withChanges(attributes, declined(own)))),
+            combined(withoutTags(attributes)),
+        ];
         for (const key of differing(old, now).sort()) {
             const [before, after, last] = [valueOf(old, key), valueOf(now, key), open.get(key)];
-            const continues = blockText === undefined && last?.end === from && sameJson([last.format.before, last.format.after], [before, after]);
+            const continues =
+                blockText === undefined &&
+                last?.end === from &&
+                sameJson([last.format.before, last.format.after], [before, after]);
             const format = continues ? last.format : { key, before, after, text: "" };
             format.text += blockText ?? plain(insert);
             formats.push(...(continues ? [] : [format]));
@@ -138,14 +165,29 @@ function nodesOf(runs: readonly Pick<Listed, "from" | "span">[], endsBlock: Ends
 
 /** Describes a suggestion by its runs, which are in the order of the text. */
 export function suggestionOf(id: string, runs: readonly Listed[], endsBlock: EndsBlock): Suggestion {
-    const marks = runs.flatMap((run) => run.marks.filter(({ tag }) => tag.id === id).map((mark) => ({ mark, from: run.from, span: run.span })));
-    const nodesWith = (kind: Mark["kind"]) => nodesOf(marks.filter(({ mark }) => mark.kind === kind), endsBlock);
+    const marks = runs.flatMap((run) =>
+        run.marks.filter(({ tag }) => tag.id === id).map((mark) => ({ mark, from: run.from, span: run.span })),
+    );
+    const nodesWith = (kind: Mark["kind"]) =>
+        nodesOf(
+            marks.filter(({ mark }) => mark.kind === kind),
+            endsBlock,
+        );
     const [insertedNodes, deletedNodes] = [nodesWith("insertion"), nodesWith("deletion")];
     const textOf = (nodes: readonly SuggestedNode[]) => nodes.map(({ text }) => text).join("");
-    const keys = marks.flatMap(({ mark: { kind, changed } }) => (kind === "format" && wholeKey(changed) === changed ? [changed] : []));
+    const keys = marks.flatMap(({ mark: { kind, changed } }) =>
+        kind === "format" && wholeKey(changed) === changed ? [changed] : [],
+    );
     const { author, name, time } = marks[0]!.mark.tag;
     return {
-        id, author: { id: author, name }, time, inserted: textOf(insertedNodes), deleted: textOf(deletedNodes), formatted: [...new Set(keys)].sort(),
-        insertedNodes, deletedNodes, formats: formatsOf(id, runs),
+        id,
+        author: { id: author, name },
+        time,
+        inserted: textOf(insertedNodes),
+        deleted: textOf(deletedNodes),
+        formatted: [...new Set(keys)].sort(),
+        insertedNodes,
+        deletedNodes,
+        formats: formatsOf(id, runs),
     };
 }

@@ -23,7 +23,10 @@ export function joinedNumbers(runs: Runs, id: string, accepted: readonly string[
     }
     // Struck and suggested words between two digits can be long.
     const near = runs.within(range.from - NUMBER_REACH, range.to + NUMBER_REACH);
-    const [from, to] = [Math.max(0, near[0]!.from - NUMBER_REACH), Math.min(runs.text.length, near.at(-1)!.to + NUMBER_REACH)];
+    const [from, to] = [
+        Math.max(0, near[0]!.from - NUMBER_REACH),
+        Math.min(runs.text.length, near.at(-1)!.to + NUMBER_REACH),
+    ];
     // The stretches of the result that it has inserted or struck, and the empty ones where it deletes digits.
     const changes: { readonly start: number; readonly end: number }[] = [];
     let result = "";
@@ -32,16 +35,27 @@ export function joinedNumbers(runs: Runs, id: string, accepted: readonly string[
         const inserter = marks.find(({ kind }) => kind === "insertion")?.tag.id;
         const deleters = marks.filter(({ kind }) => kind === "deletion").map(({ tag }) => tag.id);
         const start = result.length;
-        const stays = !deleters.some((each) => accepted.includes(each)) && (inserter === undefined || accepted.includes(inserter));
+        const stays =
+            !deleters.some((each) => accepted.includes(each)) &&
+            (inserter === undefined || accepted.includes(inserter));
         result += stays ? insert : "";
-        if (stays ? inserter === id || deleters.includes(id) : accepted.includes(id) && deleters.includes(id) && DIGIT.test(insert)) {
+        if (
+            stays
+                ? inserter === id || deleters.includes(id)
+                : accepted.includes(id) && deleters.includes(id) && DIGIT.test(insert)
+        ) {
             changes.push({ start, end: result.length });
         }
     }
     const joined = [...result.matchAll(NUMBER)].filter(({ 0: number, index }) => {
         const last = index + number.length;
-        const own = changes.filter(({ start, end }) => (start === end ? index <= start && end <= last : index < end && start < last));
-        return own.length > 0 && own.reduce((sum, { start, end }) => sum + Math.min(end, last) - Math.max(start, index), 0) < number.length;
+        const own = changes.filter(({ start, end }) =>
+            start === end ? index <= start && end <= last : index < end && start < last,
+        );
+        return (
+            own.length > 0 &&
+            own.reduce((sum, { start, end }) => sum + Math.min(end, last) - Math.max(start, index), 0) < number.length
+        );
     });
     return [...new Set(joined.map(([number]) => number))];
 }

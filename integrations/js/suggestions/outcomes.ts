@@ -22,17 +22,36 @@ export interface Outcome {
     readonly decision: "accepted" | "declined" | undefined;
 }
 
-const cut = (words: string) => (words.length > MAX_WORDS ? `${words.slice(0, MAX_WORDS - 1).replace(/\p{Surrogate}$/u, "")}…` : words);
+const cut = (words: string) =>
+    words.length > MAX_WORDS ? `${words.slice(0, MAX_WORDS - 1).replace(/\p{Surrogate}$/u, "")}…` : words;
 
 /* An anchor does not include the limits of blocks at its ends, so none of them counts. */
-const checksumOf = (contents: readonly Edit[]) => checksum((contents as Span[]).map(({ insert, attributes = {} }) => {
-    const words = attributes.$block === undefined || attributes.$block === "image" ? insert.replaceAll("\n", "") : "";
-    return words && words + JSON.stringify(Object.keys(attributes).sort().map((key) => [key, attributes[key]]));
-}).join(""));
+const checksumOf = (contents: readonly Edit[]) =>
+    checksum(
+        (contents as Span[])
+            .map(({ insert, attributes = {} }) => {
+                const words =
+                    attributes.$block === undefined || attributes.$block === "image" ? insert.replaceAll("\n", "") : "";
+                return (
+                    words &&
+                    words +
+                        JSON.stringify(
+                            Object.keys(attributes)
+                                .sort()
+                                .map((key) => [key, attributes[key]]),
+                        )
+                );
+            })
+            .join(""),
+    );
 
 /** Returns what a new thread stores, whose words have these contents. */
-export const outcomesOf = ({ deleted, inserted }: Suggestion, contents: readonly Edit[]): JsonValue =>
-    ({ deleted: cut(deleted), inserted: cut(inserted), accepted: checksumOf(acceptedOf(contents)), declined: checksumOf(baseOf(contents)) });
+export const outcomesOf = ({ deleted, inserted }: Suggestion, contents: readonly Edit[]): JsonValue => ({
+    deleted: cut(deleted),
+    inserted: cut(inserted),
+    accepted: checksumOf(acceptedOf(contents)),
+    declined: checksumOf(baseOf(contents)),
+});
 
 /** Returns undefined for a thread that has stored nothing. */
 export function outcomeOf(comments: Comments, threadId: string): Outcome | undefined {
@@ -42,9 +61,27 @@ export function outcomeOf(comments: Comments, threadId: string): Outcome | undef
     if (typeof deleted !== "string" || typeof inserted !== "string") {
         return undefined;
     }
-    const [words, anchor, around] = [comments.range(threadId), anchors!.get(threadId)!, surroundingsOf(firstOf(thread!))];
+    const [words, anchor, around] = [
+        comments.range(threadId),
+        anchors!.get(threadId)!,
+        surroundingsOf(firstOf(thread!)),
+    ];
     // Missing words are the result of the decision only if their neighbours are still there.
-    const present = words ? checksumOf(baseOf(anchors!.text.collaborative().contents(words.from, words.to)))
-        : !around || compare(anchors!.characters, anchor, around).sides > 0 ? 0 : undefined;
-    return { deleted, inserted, decision: accepted === declined ? undefined : present === accepted ? "accepted" : present === declined ? "declined" : undefined };
+    const present = words
+        ? checksumOf(baseOf(anchors!.text.collaborative().contents(words.from, words.to)))
+        : !around || compare(anchors!.characters, anchor, around).sides > 0
+          ? 0
+          : undefined;
+    return {
+        deleted,
+        inserted,
+        decision:
+            accepted === declined
+                ? undefined
+                : present === accepted
+                  ? "accepted"
+                  : present === declined
+                    ? "declined"
+                    : undefined,
+    };
 }

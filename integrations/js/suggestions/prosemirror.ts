@@ -36,7 +36,10 @@ const checked = new WeakSet<TextRange>();
 
 const identity = (decoration: Decoration) => `${decoration.from} ${decoration.to} ${specOf(decoration).key}`;
 const unchecked = ({ changed }: Highlights) => (changed && !checked.has(changed) ? changed : undefined);
-const hull = (one: TextRange | undefined, from: number, to: number) => ({ from: Math.min(from, one?.from ?? from), to: Math.max(to, one?.to ?? to) });
+const hull = (one: TextRange | undefined, from: number, to: number) => ({
+    from: Math.min(from, one?.from ?? from),
+    to: Math.max(to, one?.to ?? to),
+});
 
 function changedBy(tr: Transaction, earlier: TextRange | undefined): TextRange | undefined {
     let range = earlier;
@@ -44,26 +47,52 @@ function changedBy(tr: Transaction, earlier: TextRange | undefined): TextRange |
         const [before, after] = [tr.docs[i]!, tr.docs[i + 1] ?? tr.doc];
         range &&= { from: map.map(range.from, -1), to: map.map(range.to, 1) };
         // A join changes the pilcrows at the end of the block.
-        map.forEach((start, end, from, to) =>
-            (range = hull(range, from, end > before.resolve(start).end() && after.resolve(to).parent.isTextblock ? after.resolve(to).after() : to)));
+        map.forEach(
+            (start, end, from, to) =>
+                (range = hull(
+                    range,
+                    from,
+                    end > before.resolve(start).end() && after.resolve(to).parent.isTextblock
+                        ? after.resolve(to).after()
+                        : to,
+                )),
+        );
     }
     return range;
 }
 
 /** Widens a range inside a block to the runs that it touches. Returns undefined if the whole block must be checked. */
-function surroundings(state: EditorState, runs: Runs, decorations: DecorationSet, start: ResolvedPos, end: ResolvedPos): TextRange | undefined {
+function surroundings(
+    state: EditorState,
+    runs: Runs,
+    decorations: DecorationSet,
+    start: ResolvedPos,
+    end: ResolvedPos,
+): TextRange | undefined {
     const shift = start.pos - toTextPosition(state, start.pos)!;
     const touched = runs.within(start.pos - shift - 1, end.pos - shift + 1);
     const from = Math.min(start.pos - 1, (touched[0]?.from ?? Infinity) + shift);
     const to = Math.max(end.pos + 1, (touched.at(-1)?.to ?? -Infinity) + shift);
-    const isEnough = from > start.start() && to < start.end() && toTextPosition(state, from) === from - shift && toTextPosition(state, to) === to - shift
-        && decorations.find(from + 1, to - 1).every((each) => each.from >= from && each.to <= to);
+    const isEnough =
+        from > start.start() &&
+        to < start.end() &&
+        toTextPosition(state, from) === from - shift &&
+        toTextPosition(state, to) === to - shift &&
+        decorations.find(from + 1, to - 1).every((each) => each.from >= from && each.to <= to);
     return isEnough ? { from, to } : undefined;
 }
 
 /** Returns the decorations with those around a range made anew, or undefined if they are right. */
-function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, range: TextRange, colors: AuthorColors | undefined): DecorationSet | undefined {
-    const [start, end] = [range.from, range.to].map((position) => state.doc.resolve(Math.min(position, state.doc.content.size)));
+function corrected(
+    state: EditorState,
+    runs: Runs,
+    decorations: DecorationSet,
+    range: TextRange,
+    colors: AuthorColors | undefined,
+): DecorationSet | undefined {
+    const [start, end] = [range.from, range.to].map((position) =>
+        state.doc.resolve(Math.min(position, state.doc.content.size)),
+    );
     // Merged cells show blocks in another order than the text has, but inside their table.
     const isTyping = start!.parent.isTextblock && start!.sameParent(end!);
     const near = isTyping ? surroundings(state, runs, decorations, start!, end!) : undefined;
@@ -73,8 +102,13 @@ function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, r
     const stored = { from: toTextPosition(state, from + edge)! - edge, to: toTextPosition(state, to - edge)! + edge };
     const isInside = (decoration: Decoration) => decoration.to > from && decoration.from < to;
     // The parts of one format have the same decoration.
-    const wanted = new Map(runs.within(stored.from, stored.to).flatMap((run) => decorationsOf(state, run, stored, runs, colors)).filter(isInside)
-        .map((decoration) => [identity(decoration), decoration]));
+    const wanted = new Map(
+        runs
+            .within(stored.from, stored.to)
+            .flatMap((run) => decorationsOf(state, run, stored, runs, colors))
+            .filter(isInside)
+            .map((decoration) => [identity(decoration), decoration]),
+    );
     const shown = decorations.find(from, to).filter(isInside);
     const missing = new Map(wanted);
     const wrong = shown.filter((decoration) => !missing.delete(identity(decoration)));
@@ -82,7 +116,9 @@ function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, r
     const again = new Set(wrong.map(identity).filter((each) => wanted.has(each)));
     again.forEach((each) => missing.set(each, wanted.get(each)!));
     const removed = shown.filter((decoration) => again.has(identity(decoration))).concat(wrong);
-    return wrong.length + missing.size === 0 ? undefined : withoutDecorations(decorations, state.doc, removed).add(state.doc, [...missing.values()]);
+    return wrong.length + missing.size === 0
+        ? undefined
+        : withoutDecorations(decorations, state.doc, removed).add(state.doc, [...missing.values()]);
 }
 
 /**
@@ -95,7 +131,10 @@ function corrected(state: EditorState, runs: Runs, decorations: DecorationSet, r
 export function suggestionHighlights({ suggestions, onSelect, colorOf }: HighlightOptions): Plugin {
     const runs = runsOf.get(suggestions);
     if (!runs) {
-        throw Object.assign(new TypeError(`suggestions must be an instance of Suggestions, was ${String(suggestions)}`), { code: "argument" });
+        throw Object.assign(
+            new TypeError(`suggestions must be an instance of Suggestions, was ${String(suggestions)}`),
+            { code: "argument" },
+        );
     }
     return new Plugin<Highlights>({
         key,
@@ -103,8 +142,15 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
             init: () => ({ suggestions, decorations: DecorationSet.empty, changed: undefined }),
             apply(tr, value) {
                 const given = tr.getMeta(key) as DecorationSet | undefined;
-                return given ? { suggestions, decorations: given, changed: undefined } : !tr.docChanged ? value
-                    : { suggestions, decorations: value.decorations.map(tr.mapping, tr.doc), changed: changedBy(tr, unchecked(value)) };
+                return given
+                    ? { suggestions, decorations: given, changed: undefined }
+                    : !tr.docChanged
+                      ? value
+                      : {
+                            suggestions,
+                            decorations: value.decorations.map(tr.mapping, tr.doc),
+                            changed: changedBy(tr, unchecked(value)),
+                        };
             },
         },
         props: { decorations: (state) => key.getState(state)?.decorations },
@@ -121,9 +167,13 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
                     const changed = unchecked(highlights);
                     const at = (offset: number) => toEditorPosition(state, Math.min(offset, runs.text.length))!;
                     // The pilcrow for a marker depends on the character before it.
-                    const reach = edited && runs.within(edited.to, edited.to + 1)[0]?.span?.attributes?.$block !== undefined ? 1 : 0;
+                    const reach =
+                        edited && runs.within(edited.to, edited.to + 1)[0]?.span?.attributes?.$block !== undefined
+                            ? 1
+                            : 0;
                     // A table stays the same in the editor if its last cell is removed, because readers add an empty one.
-                    const back = edited && edited.from > 0 && !state.doc.resolve(at(edited.from)).parent.inlineContent ? 1 : 0;
+                    const back =
+                        edited && edited.from > 0 && !state.doc.resolve(at(edited.from)).parent.inlineContent ? 1 : 0;
                     const range = edited ? hull(changed, at(edited.from - back), at(edited.to + reach)) : changed;
                     edited = undefined;
                     if (changed) {
@@ -144,14 +194,21 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
             };
             const unsubscribe = runs.text.on("changed", ({ edits }) => {
                 const [{ at, length } = { at: 0, length: 0 }] = changesOf(edits, 1);
-                const moved = edited && { from: transformPosition(edited.from, edits, false), to: transformPosition(edited.to, edits, true) };
+                const moved = edited && {
+                    from: transformPosition(edited.from, edits, false),
+                    to: transformPosition(edited.to, edits, true),
+                };
                 edited = hull(moved, at, at + length + growthOf(edits));
                 schedule();
             });
             const composed = () => void setTimeout(refresh, COMPOSITION_END_MILLIS);
             view.dom.addEventListener("compositionend", composed);
             schedule();
-            const unregister = registerAdapter(view, { source: suggestions, text: suggesters.get(suggestions)!.string, ids: () => suggestionsAt(view.state) });
+            const unregister = registerAdapter(view, {
+                source: suggestions,
+                text: suggesters.get(suggestions)!.string,
+                ids: () => suggestionsAt(view.state),
+            });
             return {
                 update() {
                     schedule();
@@ -176,8 +233,9 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
 function decision(accept: boolean, id: string | undefined, options: DecisionOptions | undefined): Command {
     return (state, dispatch) => {
         const suggestions = key.getState(state)?.suggestions;
-        const ids = (id === undefined ? suggestionsAt(state) : [id])
-            .filter((each) => suggestions?.range(each) && (accept ? suggestions.canEdit : suggestions.canDecline(each)));
+        const ids = (id === undefined ? suggestionsAt(state) : [id]).filter(
+            (each) => suggestions?.range(each) && (accept ? suggestions.canEdit : suggestions.canDecline(each)),
+        );
         if (dispatch && ids.length > 0) {
             suggestions![accept ? "accept" : "decline"](ids, options);
         }
@@ -199,7 +257,11 @@ export function selectSuggestion(id: string): Command {
         if (from === undefined || to === undefined) {
             return false;
         }
-        dispatch?.(state.tr.setSelection(TextSelection.between(state.doc.resolve(from), state.doc.resolve(to))).scrollIntoView());
+        dispatch?.(
+            state.tr
+                .setSelection(TextSelection.between(state.doc.resolve(from), state.doc.resolve(to)))
+                .scrollIntoView(),
+        );
         return true;
     };
 }

@@ -14,5 +14,7 @@ export type { SuggestionsState };
  */
 export function useSuggestions(options: SuggestionsOptions): SuggestionsState {
     const { container, text, user, part, counterOffers } = options;
-    return useStore(useMemo(() => suggestionsStore(options), [container, text, user?.id, user?.name, part, counterOffers]));
+    return useStore(
+        useMemo(() => suggestionsStore(options), [container, text, user?.id, user?.name, part, counterOffers]),
+    );
 }

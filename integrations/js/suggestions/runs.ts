@@ -79,7 +79,10 @@ export class Runs {
     /** Returns the runs that overlap a range. */
     within(from: number, to: number): Run[] {
         this.#refresh();
-        return this.#runs.slice(firstIndex(this.#runs, (run) => run.to > from), firstIndex(this.#runs, (run) => run.from >= to));
+        return this.#runs.slice(
+            firstIndex(this.#runs, (run) => run.to > from),
+            firstIndex(this.#runs, (run) => run.from >= to),
+        );
     }
 
     /**
@@ -88,31 +91,33 @@ export class Runs {
      */
     near(edits: readonly Edit[], reach: number): Run[] | undefined {
         const [change, ...further] = changesOf(edits, Infinity);
-        const grown = change?.edits.reduce((sum, edit) => sum + ("insert" in edit ? edit.insert.length : 0), change.length) ?? 0;
+        const grown =
+            change?.edits.reduce((sum, edit) => sum + ("insert" in edit ? edit.insert.length : 0), change.length) ?? 0;
         const near = change ? this.within(change.at - reach, change.at + grown + reach) : [];
         return further.length > 0 || near.some(({ span }) => !span) ? undefined : near;
     }
 
     range(id: string): TextRange | undefined {
         this.#refresh();
-        const runs = [...this.#entries.get(id)?.runs ?? []].sort((one, other) => one.from - other.from);
+        const runs = [...(this.#entries.get(id)?.runs ?? [])].sort((one, other) => one.from - other.from);
         return runs[0] && { from: runs[0].from, to: runs.at(-1)!.to };
     }
 
     /** Returns how many characters have a tag of a suggestion. */
     sizeOf(id: string): number {
         this.#refresh();
-        return [...this.#entries.get(id)?.runs ?? []].reduce((sum, { from, to }) => sum + to - from, 0);
+        return [...(this.#entries.get(id)?.runs ?? [])].reduce((sum, { from, to }) => sum + to - from, 0);
     }
 
     /** Returns the spans of a suggestion, and the suggested ones that adjoin them in their blocks. An end of a block stands for each gap. */
     around(id: string): Span[] {
         this.#refresh();
         const runs = this.#runs;
-        const joinsNext = (i: number) => runs[i]?.span?.insert.endsWith(BLOCK_END) === false && runs[i]!.to === runs[i + 1]?.from;
+        const joinsNext = (i: number) =>
+            runs[i]?.span?.insert.endsWith(BLOCK_END) === false && runs[i]!.to === runs[i + 1]?.from;
         const spans: Span[] = [];
         let end = 0;
-        for (const { from } of [...this.#entries.get(id)?.runs ?? []].sort((one, other) => one.from - other.from)) {
+        for (const { from } of [...(this.#entries.get(id)?.runs ?? [])].sort((one, other) => one.from - other.from)) {
             let first = firstIndex(this.#runs, (run) => run.to > from);
             if (first >= end) {
                 while (joinsNext(first - 1)) {
@@ -142,17 +147,24 @@ export class Runs {
         this.#changed.clear();
         changed.forEach((entry) => this.#scattered.delete(entry));
         for (const entry of changed.filter(({ runs }) => runs.size > 0)) {
-            const snapshot = suggestionOf(entry.id, [...entry.runs].sort((one, other) => one.from - other.from), (from, to) => {
-                // While the text is ahead of its events, the answer holds only until the next call.
-                (this.#length === this.text.length ? this.#scattered : this.#changed).add(entry);
-                return (endAfter(this.text, from)?.position ?? to) < to;
-            });
+            const snapshot = suggestionOf(
+                entry.id,
+                [...entry.runs].sort((one, other) => one.from - other.from),
+                (from, to) => {
+                    // While the text is ahead of its events, the answer holds only until the next call.
+                    (this.#length === this.text.length ? this.#scattered : this.#changed).add(entry);
+                    return (endAfter(this.text, from)?.position ?? to) < to;
+                },
+            );
             entry.snapshot = same(snapshot, entry.snapshot) ? entry.snapshot! : snapshot;
         }
         if (!changed.every((entry) => this.#isInPlace(entry))) {
             this.#listed = [...new Set(this.#runs.flatMap(({ entries }) => entries))];
             const list = this.#listed.map((entry, index) => Object.assign(entry, { index }).snapshot!);
-            this.#list = list.length === this.#list.length && list.every((each, i) => each === this.#list[i]) ? this.#list : list;
+            this.#list =
+                list.length === this.#list.length && list.every((each, i) => each === this.#list[i])
+                    ? this.#list
+                    : list;
         } else if (changed.some(({ index, snapshot }) => snapshot !== this.#list[index])) {
             const list = this.#list.slice();
             changed.forEach(({ index, snapshot }) => (list[index] = snapshot!));
@@ -164,7 +176,11 @@ export class Runs {
     /* Typing in a suggestion leaves the order as it is. */
     #isInPlace(entry: Entry): boolean {
         const [previous, next, start] = [this.#listed[entry.index - 1], this.#listed[entry.index + 1], startOf(entry)];
-        return this.#listed[entry.index] === entry && start < (next ? startOf(next) : Infinity) && (!previous || startOf(previous) < start);
+        return (
+            this.#listed[entry.index] === entry &&
+            start < (next ? startOf(next) : Infinity) &&
+            (!previous || startOf(previous) < start)
+        );
     }
 
     #follow(all: readonly Edit[]): void {
@@ -172,7 +188,7 @@ export class Runs {
         for (const { at, length, edits } of changesOf(all, MAX_SEPARATE_CHANGES).reverse()) {
             const runs = this.#runs;
             const growth = growthOf(edits);
-            if (edits.some((edit) => "delete" in edit || "insert" in edit && edit.insert.includes(BLOCK_END))) {
+            if (edits.some((edit) => "delete" in edit || ("insert" in edit && edit.insert.includes(BLOCK_END)))) {
                 this.#changeAround(at);
             }
             // Ordinary typing changes only the runs that it divides. Other edits also change those at their ends.
@@ -188,7 +204,10 @@ export class Runs {
                 runs[i]!.to += growth;
             }
             if (first < end || hasSuggestionKeys(edits)) {
-                const [from, to] = first < end ? [Math.min(at, runs[first]!.from), Math.max(at + length, runs[end - 1]!.to)] : [at, at + length];
+                const [from, to] =
+                    first < end
+                        ? [Math.min(at, runs[first]!.from), Math.max(at + length, runs[end - 1]!.to)]
+                        : [at, at + length];
                 const unread = { from, to: to + growth, span: undefined, marks: [], entries: [] };
                 this.#replace(first, end, [unread]);
                 this.#unread.add(unread);
@@ -213,7 +232,10 @@ export class Runs {
         // In a transaction, and for earlier listeners, the text is ahead of its events.
         if (this.#length === this.text.length) {
             for (const unread of this.#unread) {
-                const index = this.#runs.indexOf(unread, firstIndex(this.#runs, (run) => run.to >= unread.to));
+                const index = this.#runs.indexOf(
+                    unread,
+                    firstIndex(this.#runs, (run) => run.to >= unread.to),
+                );
                 this.#replace(index, index + 1, this.#read(unread.from, unread.to));
             }
             for (const entry of this.#emptied.splice(0).filter(({ runs }) => runs.size === 0)) {
@@ -239,7 +261,9 @@ export class Runs {
                 return entry;
             });
             const blockText = blockTextOf(this.text, position, span, marks);
-            return all.length > 0 ? [{ from: position - span.insert.length, to: position, span, marks, entries, blockText }] : [];
+            return all.length > 0
+                ? [{ from: position - span.insert.length, to: position, span, marks, entries, blockText }]
+                : [];
         });
     }
 

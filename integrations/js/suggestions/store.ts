@@ -16,6 +16,13 @@ export function suggestionsStore(options: SuggestionsOptions): Store<Suggestions
         const { suggesting, canSuggest, canEdit } = suggestions;
         return { suggestions, list: suggestions.list(), suggesting, canSuggest, canEdit };
     };
-    return storeOf((changed) => suggestions.on("changed", changed), read,
-        (one, other) => one.list === other.list && one.suggesting === other.suggesting && one.canSuggest === other.canSuggest && one.canEdit === other.canEdit);
+    return storeOf(
+        (changed) => suggestions.on("changed", changed),
+        read,
+        (one, other) =>
+            one.list === other.list &&
+            one.suggesting === other.suggesting &&
+            one.canSuggest === other.canSuggest &&
+            one.canEdit === other.canEdit,
+    );
 }

@@ -37,24 +37,34 @@ function markOf(attributes: Attributes, key: string): Mark | undefined {
     const { id, author, name, time, before = null, after = null } = value;
     const tag = { id, author, name: typeof name === "string" ? name : "", time: typeof time === "number" ? time : 0 };
     if (key === INSERTION || key === DELETION + author) {
-        return { kind: key === INSERTION ? "insertion" : "deletion", key, tag, pending: true, changed: "", before: null };
+        return {
+            kind: key === INSERTION ? "insertion" : "deletion",
+            key,
+            tag,
+            pending: true,
+            changed: "",
+            before: null,
+        };
     }
     const changed = key.slice(FORMAT.length);
     return key.startsWith(FORMAT) && isFormattable(changed)
-        ? { kind: "format", key, tag, pending: sameJson(valueOf(attributes, changed), after), changed, before } : undefined;
+        ? { kind: "format", key, tag, pending: sameJson(valueOf(attributes, changed), after), changed, before }
+        : undefined;
 }
 
 export const isFormattable = (key: string): boolean => key !== "" && key !== "markerId" && !isSuggestionKey(key);
 
 /** Returns an attribute, or null. Other clients choose the names. */
-export const valueOf = (attributes: Attributes, key: string): JsonValue => (Object.hasOwn(attributes, key) ? attributes[key]! : null);
+export const valueOf = (attributes: Attributes, key: string): JsonValue =>
+    Object.hasOwn(attributes, key) ? attributes[key]! : null;
 
 /** Returns the valid tags of a character, also those of formats that are no longer pending. */
 export function marksOf(attributes: Attributes = {}): Mark[] {
-    return Object.keys(attributes).flatMap((key) => isSuggestionKey(key) && markOf(attributes, key) || []);
+    return Object.keys(attributes).flatMap((key) => (isSuggestionKey(key) && markOf(attributes, key)) || []);
 }
 
-export const pendingFormats = (attributes: Attributes): Mark[] => marksOf(attributes).filter(({ kind, pending }) => kind === "format" && pending);
+export const pendingFormats = (attributes: Attributes): Mark[] =>
+    marksOf(attributes).filter(({ kind, pending }) => kind === "format" && pending);
 
 /** Returns the attribute that a key is a part of, or else the key itself. */
 export function wholeKey(key: string): string {
@@ -72,11 +82,17 @@ export function withoutTags(attributes: Attributes = {}): Attributes {
 
 /** Returns the changes that decline some formats. */
 export function declined(formats: readonly Mark[]): Attributes {
-    return Object.fromEntries(formats.flatMap(({ key, changed, before }) => [[key, null], [changed, before]])) as Attributes;
+    return Object.fromEntries(
+        formats.flatMap(({ key, changed, before }) => [
+            [key, null],
+            [changed, before],
+        ]),
+    ) as Attributes;
 }
 
 /** Returns the attributes of a character without suggested changes and tags. */
-export const baseAttributes = (stored: Attributes): Attributes => withoutTags(withChanges(stored, declined(pendingFormats(stored))));
+export const baseAttributes = (stored: Attributes): Attributes =>
+    withoutTags(withChanges(stored, declined(pendingFormats(stored))));
 
 /* The function returns the attributes that a character gets, or undefined if it is left out. */
 function rewritten(contents: readonly Edit[], attributesOf: (stored: Attributes) => Attributes | undefined): Edit[] {
@@ -102,5 +118,7 @@ export function baseOf(contents: readonly Edit[]): Edit[] {
 
 /** Returns the contents that a text would have if all its suggestions were accepted. */
 export function acceptedOf(contents: readonly Edit[]): Edit[] {
-    return rewritten(contents, (stored) => (marksOf(stored).some(({ kind }) => kind === "deletion") ? undefined : withoutTags(stored)));
+    return rewritten(contents, (stored) =>
+        marksOf(stored).some(({ kind }) => kind === "deletion") ? undefined : withoutTags(stored),
+    );
 }

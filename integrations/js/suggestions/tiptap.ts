@@ -3,7 +3,13 @@
 import { Extension, type CommandProps } from "@tiptap/core";
 import { pluginsOnce } from "../tiptap/mounts.js";
 import type { DecisionOptions } from "./index.js";
-import { acceptSuggestion, declineSuggestion, selectSuggestion, suggestionHighlights, type HighlightOptions } from "./prosemirror.js";
+import {
+    acceptSuggestion,
+    declineSuggestion,
+    selectSuggestion,
+    suggestionHighlights,
+    type HighlightOptions,
+} from "./prosemirror.js";
 
 export { suggestionsAt, type HighlightOptions } from "./prosemirror.js";
 
@@ -20,14 +26,17 @@ declare module "@tiptap/core" {
     }
 }
 
-const decision = (command: typeof acceptSuggestion) => (id?: string, options?: DecisionOptions) => ({ state, tr, dispatch }: CommandProps) => {
-    const applies = command(id, options)(state, dispatch);
-    if (applies && dispatch) {
-        // The binding has dispatched its own transaction, after which Tiptap's would no longer apply.
-        tr.setMeta("preventDispatch", true);
-    }
-    return applies;
-};
+const decision =
+    (command: typeof acceptSuggestion) =>
+    (id?: string, options?: DecisionOptions) =>
+    ({ state, tr, dispatch }: CommandProps) => {
+        const applies = command(id, options)(state, dispatch);
+        if (applies && dispatch) {
+            // The binding has dispatched its own transaction, after which Tiptap's would no longer apply.
+            tr.setMeta("preventDispatch", true);
+        }
+        return applies;
+    };
 
 /**
  * Highlights suggestions. The editor also needs the extension `Collaboration`, with the same `suggestions`.
@@ -51,6 +60,9 @@ export const SuggestionHighlights = Extension.create<HighlightOptions>({
     addCommands: () => ({
         acceptSuggestion: decision(acceptSuggestion),
         declineSuggestion: decision(declineSuggestion),
-        selectSuggestion: (id) => ({ state, dispatch }) => selectSuggestion(id)(state, dispatch),
+        selectSuggestion:
+            (id) =>
+            ({ state, dispatch }) =>
+                selectSuggestion(id)(state, dispatch),
     }),
 });

@@ -12,7 +12,18 @@ import { cellsOf, crossingsOf, isBlockMarker } from "./crossings.js";
 import { keepingCell } from "./direct.js";
 import { isStruck } from "./inherited.js";
 import {
-    declined, DELETION, FORMAT, INSERTION, marksOf, pendingFormats, valueOf, wholeKey, withChanges, withoutTags, type Mark, type Tag,
+    declined,
+    DELETION,
+    FORMAT,
+    INSERTION,
+    marksOf,
+    pendingFormats,
+    valueOf,
+    wholeKey,
+    withChanges,
+    withoutTags,
+    type Mark,
+    type Tag,
 } from "./tags.js";
 
 /* How many characters are read at a time in search of the end of a block. */
@@ -37,9 +48,15 @@ function rejoined(text: CollaborativeText, { at, length, edits }: Change, author
         return undefined;
     }
     const isOnlyInserted = ({ attributes = NO_ATTRIBUTES }: Span) =>
-        Object.keys(attributes).filter(isSuggestionKey).length === 1 && marksOf(attributes).some((mark) => mark.kind === "insertion" && isBy(mark, author));
+        Object.keys(attributes).filter(isSuggestionKey).length === 1 &&
+        marksOf(attributes).some((mark) => mark.kind === "insertion" && isBy(mark, author));
     const [end, marker] = read(text, at, at + length);
-    if (end?.insert !== BLOCK_END || marksOf(end.attributes).length > 0 || marker?.attributes?.$block === undefined || !isOnlyInserted(marker)) {
+    if (
+        end?.insert !== BLOCK_END ||
+        marksOf(end.attributes).length > 0 ||
+        marker?.attributes?.$block === undefined ||
+        !isOnlyInserted(marker)
+    ) {
         return undefined;
     }
     for (let size = WINDOW; ; size *= 2) {
@@ -51,7 +68,12 @@ function rejoined(text: CollaborativeText, { at, length, edits }: Change, author
             }
             moved.push({ ...span, insert: span.insert.split(BLOCK_END, 1)[0]! });
             if (span.insert.includes(BLOCK_END)) {
-                return [{ retain: at }, ...moved, { retain: 1 }, { delete: moved.reduce((sum, { insert }) => sum + insert.length, length) }];
+                return [
+                    { retain: at },
+                    ...moved,
+                    { retain: 1 },
+                    { delete: moved.reduce((sum, { insert }) => sum + insert.length, length) },
+                ];
             }
         }
         if (to === text.length) {
@@ -69,11 +91,13 @@ function formatted(stored: Attributes, changes: Attributes, tag: Tag): Attribute
         const before = earlier ? earlier.before : valueOf(stored, key);
         return [FORMAT + key, isOwn || sameJson(before, after) ? null : { ...tag, before, after }];
     });
-    const result = withChanges(stored, { ...changes, ...Object.fromEntries(tags) as Attributes });
+    const result = withChanges(stored, { ...changes, ...(Object.fromEntries(tags) as Attributes) });
     // Parts differ from what they were even if their value is the same again.
     const formats = pendingFormats(result);
     const [wanted, base] = [combined(result), combined(withChanges(result, declined(formats)))];
-    const keys = Object.keys(changes).map(wholeKey).filter((key) => sameJson(wanted[key], base[key]));
+    const keys = Object.keys(changes)
+        .map(wholeKey)
+        .filter((key) => sameJson(wanted[key], base[key]));
     return withChanges(result, declined(formats.filter(({ changed }) => keys.includes(wholeKey(changed)))));
 }
 
@@ -86,7 +110,10 @@ class Translator implements Translation {
     constructor(private readonly tag: Tag) {}
 
     get correction(): Edit[] {
-        return this.#correction.slice(0, this.#correction.findLastIndex((edit) => !("retain" in edit) || edit.attributes) + 1);
+        return this.#correction.slice(
+            0,
+            this.#correction.findLastIndex((edit) => !("retain" in edit) || edit.attributes) + 1,
+        );
     }
 
     insert({ insert, attributes }: Span): void {
@@ -117,15 +144,23 @@ class Translator implements Translation {
             // A removed item is shown in its list, although Backspace has lifted it first.
             const lifting = liftingFormats(attributes);
             const restored = lifting.every(({ tag }) => tag.id === this.tag.id) ? declined(lifting) : {};
-            const changes = has(attributes, "deletion", author) ? restored : { ...restored, [DELETION + author]: this.tag };
-            this.stored.push({ retain: insert.length, ...(Object.keys(changes).length > 0 && { attributes: changes }) });
+            const changes = has(attributes, "deletion", author)
+                ? restored
+                : { ...restored, [DELETION + author]: this.tag };
+            this.stored.push({
+                retain: insert.length,
+                ...(Object.keys(changes).length > 0 && { attributes: changes }),
+            });
             this.#correction.push({ insert, attributes: withChanges(attributes, restored) });
         }
     }
 
     retain(length: number, stored: Attributes = NO_ATTRIBUTES, correction: Attributes = NO_ATTRIBUTES): void {
         this.flush();
-        const retain = (attributes: Attributes) => ({ retain: length, ...(Object.keys(attributes).length > 0 && { attributes }) });
+        const retain = (attributes: Attributes) => ({
+            retain: length,
+            ...(Object.keys(attributes).length > 0 && { attributes }),
+        });
         this.stored.push(retain(stored));
         this.#correction.push(retain(correction));
     }
@@ -135,7 +170,9 @@ class Translator implements Translation {
         const shown = withChanges(attributes, wanted);
         const changes = withoutTags(difference(attributes, shown));
         const keys = Object.keys(changes).map(wholeKey);
-        const isTaken = pendingFormats(attributes).some(({ tag, changed }) => tag.author !== this.tag.author && keys.includes(wholeKey(changed)));
+        const isTaken = pendingFormats(attributes).some(
+            ({ tag, changed }) => tag.author !== this.tag.author && keys.includes(wholeKey(changed)),
+        );
         if (isTaken && !marksOf(attributes).some(({ kind }) => kind === "deletion")) {
             // An attribute has one suggestion at a time, so the second author suggests a copy.
             this.flush();
@@ -160,7 +197,11 @@ function impliedCells(text: CollaborativeText, edits: readonly Edit[], tag: Tag)
     for (const [marker, { tags, isNew }] of crossingsOf(text, edits)) {
         const { attributes = NO_ATTRIBUTES } = marker as Span;
         const [{ cell }, end] = [cellsOf(attributes).at(-1)!, edits[edits.indexOf(marker) + 1]];
-        const isDefault = attributes.$block === "paragraph" && Object.keys(attributes).length === 2 && cell.type === "tableCell" && !cell.attrs;
+        const isDefault =
+            attributes.$block === "paragraph" &&
+            Object.keys(attributes).length === 2 &&
+            cell.type === "tableCell" &&
+            !cell.attrs;
         const crosses = marksOf(tags).some((mark) => mark.kind === "deletion" || mark.tag.id !== tag.id);
         if (isNew && isDefault && crosses && end && "insert" in end && end.insert === BLOCK_END) {
             implied.add(marker).add(end);
@@ -173,12 +214,20 @@ function impliedCells(text: CollaborativeText, edits: readonly Edit[], tag: Tag)
 /* Returns whether a change inserts or replaces words within one block. */
 function isTyping(text: CollaborativeText, { at, length, edits }: Change): boolean {
     const inserted = edits.filter((edit) => "insert" in edit);
-    return inserted.length > 0
-        && ![...inserted, ...(length > 0 ? read(text, at, at + length) : [])].some((span) => isBlockMarker(span) || span.insert.includes(BLOCK_END));
+    return (
+        inserted.length > 0 &&
+        ![...inserted, ...(length > 0 ? read(text, at, at + length) : [])].some(
+            (span) => isBlockMarker(span) || span.insert.includes(BLOCK_END),
+        )
+    );
 }
 
 /** Returns what to store instead of some edits, and the id of the suggestion. */
-export function translate(text: CollaborativeText, edits: readonly Edit[], author: Author): Translation & { readonly id: string } {
+export function translate(
+    text: CollaborativeText,
+    edits: readonly Edit[],
+    author: Author,
+): Translation & { readonly id: string } {
     const changes = changesOf(edits, Infinity);
     const tag = continuedTag(text, changes, (mark) => isBy(mark, author)) ?? newTag(author);
     const stored = changes.length === 1 ? rejoined(text, changes[0]!, author) : undefined;
@@ -193,26 +242,36 @@ export function translate(text: CollaborativeText, edits: readonly Edit[], autho
             // Moved text comes with its tags.
             translator[implied.has(edit) || isStruck(edit.attributes) ? "omit" : "insert"](edit);
         } else if ("delete" in edit) {
-            read(text, position, position += edit.delete).forEach((span) => translator.delete(span));
+            read(text, position, (position += edit.delete)).forEach((span) => translator.delete(span));
         } else if (edit.attributes) {
-            read(text, position, position += edit.retain).forEach((span) => translator.format(span, edit.attributes!));
+            read(text, position, (position += edit.retain)).forEach((span) =>
+                translator.format(span, edit.attributes!),
+            );
         } else if (edit.retain !== 0) {
             translator.retain(edit.retain);
             position += edit.retain;
         }
     }
     translator.flush();
-    const all = changes.length === 1 && isTyping(text, changes[0]!) ? keepingCell(text, translator.stored, changes[0]!, author.id) : translator.stored;
+    const all =
+        changes.length === 1 && isTyping(text, changes[0]!)
+            ? keepingCell(text, translator.stored, changes[0]!, author.id)
+            : translator.stored;
     return { id: tag.id, stored: all, correction: translator.correction };
 }
 
 /** Returns whether a change of attributes only makes, changes or withdraws suggestions of an author. */
 function isSuggested(before: Attributes, after: Attributes, author: string): boolean {
     const keys = Object.keys(difference(before, after));
-    const marks = [before, after].flatMap((each) => marksOf(each)).filter(({ key, changed }) => keys.includes(key) || keys.includes(changed));
+    const marks = [before, after]
+        .flatMap((each) => marksOf(each))
+        .filter(({ key, changed }) => keys.includes(key) || keys.includes(changed));
     const base = (attributes: Attributes) => withoutTags(withChanges(attributes, declined(pendingFormats(attributes))));
-    return !keys.includes(INSERTION) && marks.every(({ tag, pending }) => tag.author === author && pending)
-        && (has(before, "insertion", author) || sameJson(base(before), base(after)));
+    return (
+        !keys.includes(INSERTION) &&
+        marks.every(({ tag, pending }) => tag.author === author && pending) &&
+        (has(before, "insertion", author) || sameJson(base(before), base(after)))
+    );
 }
 
 /**
@@ -220,26 +279,42 @@ function isSuggested(before: Attributes, after: Attributes, author: string): boo
  *
  * @param canEdit whether the author may write the tags of others again
  */
-export function translateReversal(text: CollaborativeText, edits: readonly Edit[], author: Author, canEdit: boolean): Translation {
+export function translateReversal(
+    text: CollaborativeText,
+    edits: readonly Edit[],
+    author: Author,
+    canEdit: boolean,
+): Translation {
     const translator = new Translator(newTag(author));
     const retagged = (attributes: Attributes = NO_ATTRIBUTES): Attributes => ({
         ...attributes,
-        ...Object.fromEntries(marksOf(attributes).map(({ key, tag }) =>
-            [key, tag.author === author.id ? { ...attributes[key] as Attributes, name: author.name } : canEdit ? attributes[key]! : null])),
+        ...Object.fromEntries(
+            marksOf(attributes).map(({ key, tag }) => [
+                key,
+                tag.author === author.id
+                    ? { ...(attributes[key] as Attributes), name: author.name }
+                    : canEdit
+                      ? attributes[key]!
+                      : null,
+            ]),
+        ),
     });
     let position = 0;
     for (const edit of edits) {
         if ("insert" in edit) {
             if (has(edit.attributes, "insertion", author.id)) {
-                translator.insertTagged({ insert: edit.insert, attributes: withChanges({}, retagged(edit.attributes)) });
+                translator.insertTagged({
+                    insert: edit.insert,
+                    attributes: withChanges({}, retagged(edit.attributes)),
+                });
             } else {
                 translator[isStruck(edit.attributes) ? "omit" : "insert"](edit);
             }
         } else if ("delete" in edit) {
-            read(text, position, position += edit.delete).forEach((span) => translator.delete(span));
+            read(text, position, (position += edit.delete)).forEach((span) => translator.delete(span));
         } else if (Object.keys(edit.attributes ?? {}).length > 0) {
             const changes = retagged(edit.attributes);
-            for (const span of read(text, position, position += edit.retain)) {
+            for (const span of read(text, position, (position += edit.retain))) {
                 const { insert, attributes = NO_ATTRIBUTES } = span;
                 if (isSuggested(attributes, withChanges(attributes, changes), author.id)) {
                     translator.retain(insert.length, changes);

@@ -17,12 +17,16 @@ export interface Writer {
 }
 
 /** Returns edits that change the characters of some edits, each span as a function says. */
-function annotations(text: CollaborativeText, edits: readonly Edit[], changes: (edit: Edit, span: Span) => Span["attributes"]): Edit[] {
+function annotations(
+    text: CollaborativeText,
+    edits: readonly Edit[],
+    changes: (edit: Edit, span: Span) => Span["attributes"],
+): Edit[] {
     let position = 0;
     return edits.flatMap((edit): Edit[] => {
         const from = position;
         position += consumed(edit);
-        if ("insert" in edit || "retain" in edit && !edit.attributes) {
+        if ("insert" in edit || ("retain" in edit && !edit.attributes)) {
             return [{ retain: position - from }];
         }
         return (text.contents(from, position) as Span[]).map((span) => {
@@ -32,18 +36,24 @@ function annotations(text: CollaborativeText, edits: readonly Edit[], changes: (
     });
 }
 
-const clearing = (edits: readonly Edit[]): Edit[] => edits.map((edit) => ({
-    retain: "insert" in edit ? edit.insert.length : consumed(edit),
-    ...("attributes" in edit && edit.attributes?.[DECIDED] !== undefined && { attributes: { [DECIDED]: null } }),
-}));
+const clearing = (edits: readonly Edit[]): Edit[] =>
+    edits.map((edit) => ({
+        retain: "insert" in edit ? edit.insert.length : consumed(edit),
+        ...("attributes" in edit && edit.attributes?.[DECIDED] !== undefined && { attributes: { [DECIDED]: null } }),
+    }));
 
 /**
  * Makes the service reject the batch unless the characters that some edits change still have the tags that a function chooses.
  *
  * @param changes are made to these characters before the service looks for the tags
  */
-export function requirePending(text: CollaborativeText, edits: readonly Edit[], origin: unknown, choose: (mark: Mark, edit: Edit) => boolean,
-    changes: Attributes = {}): void {
+export function requirePending(
+    text: CollaborativeText,
+    edits: readonly Edit[],
+    origin: unknown,
+    choose: (mark: Mark, edit: Edit) => boolean,
+    changes: Attributes = {},
+): void {
     const named = annotations(text, edits, (edit, { attributes }) => {
         const mark = marksOf(attributes).find((each) => choose(each, edit));
         return mark && { ...changes, [DECIDED]: { id: mark.tag.id } };
@@ -59,11 +69,22 @@ export function writeReversal(text: CollaborativeText, author: string, stored: r
     const isOwn = ({ tag, pending }: Mark) => pending && tag.author === author;
     requirePending(text, stored, origin, isOwn);
     text.apply(stored, { origin });
-    requirePending(text, stored.flatMap((edit) => ("insert" in edit ? { retain: edit.insert.length, attributes: {} } : "delete" in edit ? [] : edit)), origin, isOwn);
+    requirePending(
+        text,
+        stored.flatMap((edit) =>
+            "insert" in edit ? { retain: edit.insert.length, attributes: {} } : "delete" in edit ? [] : edit,
+        ),
+        origin,
+        isOwn,
+    );
 }
 
 /** Applies the translation of suggested edits. */
-export function writeSuggested({ text, author, canEdit, endBatch }: Writer, stored: readonly Edit[], origin: unknown): void {
+export function writeSuggested(
+    { text, author, canEdit, endBatch }: Writer,
+    stored: readonly Edit[],
+    origin: unknown,
+): void {
     // The removal of an own insertion is rejected if that was accepted meanwhile. So it is struck first, in a batch of its own.
     const struck: Edit[] = [];
     const removals: Edit[] = [];
@@ -72,11 +93,20 @@ export function writeSuggested({ text, author, canEdit, endBatch }: Writer, stor
         const from = position;
         position += consumed(edit);
         if ("delete" in edit) {
-            struck.push(...(text.contents(from, position) as Span[]).map(({ insert, attributes }) =>
-                ({ retain: insert.length, attributes: { [DELETION + author.id]: { ...markOfKind(attributes, "insertion")!.tag, name: author.name } } })));
+            struck.push(
+                ...(text.contents(from, position) as Span[]).map(({ insert, attributes }) => ({
+                    retain: insert.length,
+                    attributes: {
+                        [DELETION + author.id]: { ...markOfKind(attributes, "insertion")!.tag, name: author.name },
+                    },
+                })),
+            );
         } else if ("insert" in edit && canEdit) {
             // An undo of the document sets this key again before it removes the characters, so the service checks that, too.
-            struck.push({ ...edit, attributes: { ...edit.attributes, [DECIDED]: { id: markOfKind(edit.attributes, "insertion")!.tag.id } } });
+            struck.push({
+                ...edit,
+                attributes: { ...edit.attributes, [DECIDED]: { id: markOfKind(edit.attributes, "insertion")!.tag.id } },
+            });
         } else {
             struck.push(edit);
         }
@@ -84,16 +114,29 @@ export function writeSuggested({ text, author, canEdit, endBatch }: Writer, stor
     }
     if (canEdit) {
         requirePending(text, struck, origin, ({ kind, tag, pending, changed }, edit) => {
-            const keys = Object.keys("attributes" in edit ? edit.attributes ?? {} : {}).filter((key) => !isSuggestionKey(key));
-            return tag.author === author.id && pending && (kind === "insertion" ? keys.length > 0 : kind === "format" && keys.includes(changed));
+            const keys = Object.keys("attributes" in edit ? (edit.attributes ?? {}) : {}).filter(
+                (key) => !isSuggestionKey(key),
+            );
+            return (
+                tag.author === author.id &&
+                pending &&
+                (kind === "insertion" ? keys.length > 0 : kind === "format" && keys.includes(changed))
+            );
         });
     }
     // The service rejects a format after a concurrent change of its attribute. That must not cost the new words.
-    const isFormat = (edit: Edit) => "retain" in edit && Object.keys(edit.attributes ?? {}).some((key) => key.startsWith(FORMAT));
+    const isFormat = (edit: Edit) =>
+        "retain" in edit && Object.keys(edit.attributes ?? {}).some((key) => key.startsWith(FORMAT));
     if (struck.some(isFormat) && struck.some((edit) => "insert" in edit && /[^\n\uFFFC]/.test(edit.insert))) {
-        text.apply(struck.map((edit) => (isFormat(edit) ? edit : { retain: consumed(edit) })), { origin });
+        text.apply(
+            struck.map((edit) => (isFormat(edit) ? edit : { retain: consumed(edit) })),
+            { origin },
+        );
         endBatch();
-        text.apply(struck.map((edit) => (isFormat(edit) ? { retain: consumed(edit) } : edit)), { origin });
+        text.apply(
+            struck.map((edit) => (isFormat(edit) ? { retain: consumed(edit) } : edit)),
+            { origin },
+        );
     } else {
         text.apply(struck, { origin });
     }
@@ -104,7 +147,9 @@ export function writeSuggested({ text, author, canEdit, endBatch }: Writer, stor
         endBatch();
         if (canEdit) {
             // The deletion has the id of the insertion, and would pass for it.
-            requirePending(text, removals, origin, ({ kind }) => kind === "insertion", { [DELETION + author.id]: null });
+            requirePending(text, removals, origin, ({ kind }) => kind === "insertion", {
+                [DELETION + author.id]: null,
+            });
         }
         text.apply(removals, { origin });
         endBatch();

@@ -1,14 +1,35 @@
 // The binding of Tiptap to a SharedString or a local-first text.
 
-import { createDocument, Extension, getSchema, type CommandProps, type Content, type Editor, type Extensions } from "@tiptap/core";
+import {
+    createDocument,
+    Extension,
+    getSchema,
+    type CommandProps,
+    type Content,
+    type Editor,
+    type Extensions,
+} from "@tiptap/core";
 import type { Command, Plugin } from "prosemirror-state";
 import { isHarmlessScheme, type ContentOptions } from "../internal/safe.js";
 import { withoutSuggestedIds } from "../prosemirror/ids.js";
-import { collaboration, redo, setInitialContent as setInitialDocument, undo, type CollaborationOptions } from "../prosemirror/index.js";
+import {
+    collaboration,
+    redo,
+    setInitialContent as setInitialDocument,
+    undo,
+    type CollaborationOptions,
+} from "../prosemirror/index.js";
 import type { CollaborativeText } from "../thalweg-local.js";
 import { outlastViews, pluginsOnce } from "./mounts.js";
 
-export { isRemote, toEditorPosition, toTextPosition, type CollaborationOptions, type ContentOptions, type Removal } from "../prosemirror/index.js";
+export {
+    isRemote,
+    toEditorPosition,
+    toTextPosition,
+    type CollaborationOptions,
+    type ContentOptions,
+    type Removal,
+} from "../prosemirror/index.js";
 
 declare module "@tiptap/core" {
     interface Commands<ReturnType> {
@@ -21,14 +42,17 @@ declare module "@tiptap/core" {
     }
 }
 
-const adapt = (command: Command) => () => ({ editor, tr, dispatch }: CommandProps) => {
-    if (!dispatch) {
-        return command(editor.state);
-    }
-    // The binding dispatches its own transaction, after which Tiptap's would no longer apply.
-    tr.setMeta("preventDispatch", true);
-    return command(editor.state, editor.view.dispatch);
-};
+const adapt =
+    (command: Command) =>
+    () =>
+    ({ editor, tr, dispatch }: CommandProps) => {
+        if (!dispatch) {
+            return command(editor.state);
+        }
+        // The binding dispatches its own transaction, after which Tiptap's would no longer apply.
+        tr.setMeta("preventDispatch", true);
+        return command(editor.state, editor.view.dispatch);
+    };
 
 function pluginsOf(editor: Editor, options: CollaborationOptions): Plugin[] {
     const { extensions } = editor.extensionManager;
@@ -36,10 +60,19 @@ function pluginsOf(editor: Editor, options: CollaborationOptions): Plugin[] {
         console.warn("thalweg/tiptap has its own undo: use StarterKit.configure({ undoRedo: false })");
     }
     const { schemes, suggestions } = options;
-    const link = extensions.find(({ name }) => name === "link")?.options as { protocols?: (string | { scheme: string })[] } | undefined;
-    const protocols = (link?.protocols ?? []).map((each) => (typeof each === "string" ? each : each.scheme)).filter(isHarmlessScheme);
+    const link = extensions.find(({ name }) => name === "link")?.options as
+        | { protocols?: (string | { scheme: string })[] }
+        | undefined;
+    const protocols = (link?.protocols ?? [])
+        .map((each) => (typeof each === "string" ? each : each.scheme))
+        .filter(isHarmlessScheme);
     const ids = extensions.flatMap(({ name, options: own }) =>
-        (name === "uniqueID" ? [(own as { attributeName: string }).attributeName] : name === "tableOfContents" ? ["id", "data-toc-id"] : []));
+        name === "uniqueID"
+            ? [(own as { attributeName: string }).attributeName]
+            : name === "tableOfContents"
+              ? ["id", "data-toc-id"]
+              : [],
+    );
     outlastViews(editor);
     return [
         collaboration({ ...options, schemes: { ...schemes, link: protocols.concat(schemes?.link ?? []) } }),
@@ -106,9 +139,17 @@ export const Collaboration = Extension.create<CollaborationOptions>({
  * @returns whether the text has changed
  * @throws if JSON has types that the extensions lack
  */
-export function setInitialContent(text: { collaborative(): CollaborativeText }, content: Content, extensions: Extensions,
-    options?: ContentOptions): boolean {
+export function setInitialContent(
+    text: { collaborative(): CollaborativeText },
+    content: Content,
+    extensions: Extensions,
+    options?: ContentOptions,
+): boolean {
     // Tiptap would replace invalid JSON by nothing. Its check of HTML rejects even the tbody of a table.
     const errorOnInvalidContent = typeof content !== "string";
-    return setInitialDocument(text, createDocument(content, getSchema(extensions), {}, { errorOnInvalidContent }), options);
+    return setInitialDocument(
+        text,
+        createDocument(content, getSchema(extensions), {}, { errorOnInvalidContent }),
+        options,
+    );
 }

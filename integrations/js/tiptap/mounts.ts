@@ -8,7 +8,10 @@ import { key } from "../prosemirror/connection.js";
 const kept = new WeakMap<Editor, Map<string, Plugin[]>>();
 
 /** Returns the plugins of an extension, which are made once for each editor. */
-export function pluginsOnce({ editor, name }: { readonly editor: Editor; readonly name: string }, make: () => Plugin[]): Plugin[] {
+export function pluginsOnce(
+    { editor, name }: { readonly editor: Editor; readonly name: string },
+    make: () => Plugin[],
+): Plugin[] {
     const all = kept.get(editor) ?? new Map<string, Plugin[]>();
     kept.set(editor, all.set(name, all.get(name) ?? make()));
     return all.get(name)!;

@@ -1,12 +1,35 @@
 // Composables for Vue 3.5. An argument that can change is a ref or a getter. While it is undefined, so is the result.
 
-import { computed, inject, shallowRef, toValue, watch, watchPostEffect, type App, type ComputedRef, type MaybeRefOrGetter } from "vue";
+import {
+    computed,
+    inject,
+    shallowRef,
+    toValue,
+    watch,
+    watchPostEffect,
+    type App,
+    type ComputedRef,
+    type MaybeRefOrGetter,
+} from "vue";
 import { bindForm, bindInput, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
 import { stableOptions } from "../forms/stable.js";
 import { bindOrDisable } from "../forms/waiting.js";
 import {
-    blobUrlStore, documentStore, presenceStore, statusStore, structureStore, textStore, treeStore,
-    type BlobUrl, type DocumentOptions, type OpeningStore, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
+    blobUrlStore,
+    documentStore,
+    presenceStore,
+    statusStore,
+    structureStore,
+    textStore,
+    treeStore,
+    type BlobUrl,
+    type DocumentOptions,
+    type OpeningStore,
+    type OpenText,
+    type OtherValue,
+    type Status,
+    type Store,
+    type ValueSource,
 } from "../stores/index.js";
 import { OwnPresence } from "../stores/presence.js";
 import { returnedWorkStore } from "../stores/returned.js";
@@ -15,7 +38,15 @@ import { selectionStore, type Equal, type Select } from "../stores/values.js";
 import { provideClient } from "../stores/work.js";
 import type { TextOptions } from "../thalweg-local.js";
 import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
-import type { Container, ContainerSchema, Handle, JsonValue, ReturnedWork, Structure, ThalwegClient } from "../thalweg.js";
+import type {
+    Container,
+    ContainerSchema,
+    Handle,
+    JsonValue,
+    ReturnedWork,
+    Structure,
+    ThalwegClient,
+} from "../thalweg.js";
 import { useStore, useSubscription, type Missing } from "./store.js";
 
 export { useField, type FieldModel } from "./field.js";
@@ -35,7 +66,9 @@ export const ThalwegProvider = {
 export function useClient(): ThalwegClient {
     const client = inject<ThalwegClient | null>(CLIENT, null);
     if (!client) {
-        throw new Error("Thalweg needs a client: call app.use(ThalwegProvider, { client }), and this function in setup");
+        throw new Error(
+            "Thalweg needs a client: call app.use(ThalwegProvider, { client }), and this function in setup",
+        );
     }
     return client;
 }
@@ -52,7 +85,10 @@ export interface OpeningRefs<T> extends DocumentRefs<T> {
     readonly retry: () => void;
 }
 
-function useOpening<T>(id: MaybeRefOrGetter<string | undefined>, storeFor: (id: string) => OpeningStore<T>): OpeningRefs<T> {
+function useOpening<T>(
+    id: MaybeRefOrGetter<string | undefined>,
+    storeFor: (id: string) => OpeningStore<T>,
+): OpeningRefs<T> {
     const opening = useStore(id, storeFor);
     const retry = () => {
         const present = toValue(id);
@@ -67,20 +103,26 @@ function useOpening<T>(id: MaybeRefOrGetter<string | undefined>, storeFor: (id: 
  * `document` gets the new container.
  */
 export function useDocument<S extends ContainerSchema>(
-    id: MaybeRefOrGetter<string | undefined>, schema: S, options: DocumentOptions<S> = {},
+    id: MaybeRefOrGetter<string | undefined>,
+    schema: S,
+    options: DocumentOptions<S> = {},
 ): OpeningRefs<Container<S>> {
     const client = useClient();
     return useOpening(id, (each) => documentStore(client, each, schema, options));
 }
 
 /** Like {@link useDocument}, for a local-first text. It needs no provider. The options are those of `openText`. */
-export function useText(name: MaybeRefOrGetter<string | undefined>, options: Omit<TextOptions, "signal">): OpeningRefs<OpenText> {
+export function useText(
+    name: MaybeRefOrGetter<string | undefined>,
+    options: Omit<TextOptions, "signal">,
+): OpeningRefs<OpenText> {
     return useOpening(name, (each) => textStore(each, options));
 }
 
 /** Returns the elements of an array node. They change when some are inserted, removed or moved, not when edited. */
 export function useValue<A extends (TreeNode & readonly unknown[]) | undefined>(
-    array: MaybeRefOrGetter<A>): ComputedRef<readonly NonNullable<A>[number][] | Missing<A>>;
+    array: MaybeRefOrGetter<A>,
+): ComputedRef<readonly NonNullable<A>[number][] | Missing<A>>;
 /**
  * Returns what a function reads from a source.
  *
@@ -89,25 +131,37 @@ export function useValue<A extends (TreeNode & readonly unknown[]) | undefined>(
  * @param equal by default, plain arrays and objects are compared by their contents
  */
 export function useValue<S extends ValueSource | undefined, T>(
-    source: MaybeRefOrGetter<S>, select: (source: NonNullable<S>) => T, equal?: (one: T, other: T) => boolean): ComputedRef<T | Missing<S>>;
-export function useValue(source: MaybeRefOrGetter<ValueSource | undefined>, select?: Select, equal?: Equal): ComputedRef<unknown> {
+    source: MaybeRefOrGetter<S>,
+    select: (source: NonNullable<S>) => T,
+    equal?: (one: T, other: T) => boolean,
+): ComputedRef<T | Missing<S>>;
+export function useValue(
+    source: MaybeRefOrGetter<ValueSource | undefined>,
+    select?: Select,
+    equal?: Equal,
+): ComputedRef<unknown> {
     return useStore(source, (each) => selectionStore(each, select, equal));
 }
 
 /** Returns the root of a tree. A document with an older schema is shown as it is, and upgraded with the first edit. */
 export function useTree<T extends SharedTree | undefined, S>(
-    tree: MaybeRefOrGetter<T>, configuration: TreeViewConfiguration<S>,
+    tree: MaybeRefOrGetter<T>,
+    configuration: TreeViewConfiguration<S>,
 ): ComputedRef<NodeFromSchema<S> | Missing<T>> {
     return useStore(tree, (each) => treeStore(each, configuration));
 }
 
 /** Returns the status of a container, or of the result of `openText`, `openTables` or `openList`. */
-export function useStatus<D extends Container | LocalFirst | undefined>(document: MaybeRefOrGetter<D>): ComputedRef<Status | Missing<D>> {
+export function useStatus<D extends Container | LocalFirst | undefined>(
+    document: MaybeRefOrGetter<D>,
+): ComputedRef<Status | Missing<D>> {
     return useStore(document, statusStore);
 }
 
 /** Returns the work that was rejected or whose place was deleted, until it is dismissed. It is empty without a container. */
-export function useReturnedWork<S extends ContainerSchema>(container: MaybeRefOrGetter<Container<S> | undefined>): ComputedRef<readonly ReturnedWork<S>[]> {
+export function useReturnedWork<S extends ContainerSchema>(
+    container: MaybeRefOrGetter<Container<S> | undefined>,
+): ComputedRef<readonly ReturnedWork<S>[]> {
     const work = useStore(container, returnedWorkStore<S>);
     return computed(() => work.value ?? []);
 }
@@ -119,27 +173,36 @@ export function useReturnedWork<S extends ContainerSchema>(container: MaybeRefOr
  * @typeParam T is not checked at run time: other clients can send any JSON
  */
 export function usePresence<T = JsonValue>(
-    document: MaybeRefOrGetter<Container | undefined>, name: string,
+    document: MaybeRefOrGetter<Container | undefined>,
+    name: string,
 ): readonly [others: ComputedRef<readonly OtherValue<T>[]>, setMine: (value: T | undefined) => void] {
     const others = useStore(document, (each) => presenceStore<T>(each, name));
     const mine = new OwnPresence<T>();
-    useSubscription(() => toValue(document), (each) => mine.attach(each, name));
+    useSubscription(
+        () => toValue(document),
+        (each) => mine.attach(each, name),
+    );
     return [computed(() => others.value ?? []), mine.set];
 }
 
 /** Follows a store for a handle. Maps return a new object for the same handle each time, so only its URL counts. */
 function useHandle<T>(
-    document: MaybeRefOrGetter<Container | undefined>, handle: MaybeRefOrGetter<Handle | undefined>,
+    document: MaybeRefOrGetter<Container | undefined>,
+    handle: MaybeRefOrGetter<Handle | undefined>,
     storeFor: (document: Container, handle: Handle) => Store<T>,
 ): ComputedRef<T | undefined> {
     const [container, url] = [computed(() => toValue(document)), computed(() => toValue(handle)?.url)];
-    return useStore(() => (container.value && url.value !== undefined ? [container.value, url.value] as const : undefined),
-        ([each, path]) => storeFor(each, { type: "__fluid_handle__", url: path }));
+    return useStore(
+        () => (container.value && url.value !== undefined ? ([container.value, url.value] as const) : undefined),
+        ([each, path]) => storeFor(each, { type: "__fluid_handle__", url: path }),
+    );
 }
 
 /** Returns the data structure of a handle, or undefined if the document has none of this type, such as `SharedString`, there. */
 export function useStructure<T>(
-    document: MaybeRefOrGetter<Container | undefined>, handle: MaybeRefOrGetter<Handle | undefined>, type: Structure<T>,
+    document: MaybeRefOrGetter<Container | undefined>,
+    handle: MaybeRefOrGetter<Handle | undefined>,
+    type: Structure<T>,
 ): ComputedRef<T | undefined> {
     return useHandle(document, handle, (container, each) => structureStore(container, each, type));
 }
@@ -150,7 +213,9 @@ export function useStructure<T>(
  * @param type the media type. The default lets browsers show raster images, but not run what another user has uploaded
  */
 export function useBlobUrl(
-    document: MaybeRefOrGetter<Container | undefined>, handle: MaybeRefOrGetter<Handle | undefined>, type?: string,
+    document: MaybeRefOrGetter<Container | undefined>,
+    handle: MaybeRefOrGetter<Handle | undefined>,
+    type?: string,
 ): ComputedRef<BlobUrl> {
     const result = useHandle(document, handle, (container, each) => blobUrlStore(container, each, type));
     return computed(() => result.value ?? {});
@@ -158,13 +223,21 @@ export function useBlobUrl(
 
 type Maybe<T> = MaybeRefOrGetter<T | null | undefined>;
 
-function useBinding<E extends HTMLElement, O extends object>(bind: (element: E, options: O) => FormBinding, element: Maybe<E>, options: Maybe<O>): void {
+function useBinding<E extends HTMLElement, O extends object>(
+    bind: (element: E, options: O) => FormBinding,
+    element: Maybe<E>,
+    options: Maybe<O>,
+): void {
     const binding = shallowRef<FormBinding>();
     const stable = stableOptions<O>();
-    watch([() => toValue(element), () => stable(toValue(options))], ([target, given], _, onCleanup) => {
-        const unbind = binding.value = target ? bindOrDisable(bind, target, given) : undefined;
-        onCleanup(() => unbind?.());
-    }, { immediate: true, flush: "post" });
+    watch(
+        [() => toValue(element), () => stable(toValue(options))],
+        ([target, given], _, onCleanup) => {
+            const unbind = (binding.value = target ? bindOrDisable(bind, target, given) : undefined);
+            onCleanup(() => unbind?.());
+        },
+        { immediate: true, flush: "post" },
+    );
     // The option `editable` may read reactive state.
     watchPostEffect(() => stable(toValue(options)) && binding.value?.refresh());
 }

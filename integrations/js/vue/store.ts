@@ -1,5 +1,14 @@
 import {
-    computed, hasInjectionContext, inject, shallowRef, ssrContextKey, toValue, triggerRef, watch, type ComputedRef, type MaybeRefOrGetter,
+    computed,
+    hasInjectionContext,
+    inject,
+    shallowRef,
+    ssrContextKey,
+    toValue,
+    triggerRef,
+    watch,
+    type ComputedRef,
+    type MaybeRefOrGetter,
 } from "vue";
 import type { Store } from "../stores/store.js";
 
@@ -10,21 +19,30 @@ export type Missing<S> = S extends undefined | null ? undefined : never;
 export function useSubscription<S>(source: () => S, start: (source: NonNullable<S>) => () => void): void {
     // A server never ends the scope of a component.
     if (!(hasInjectionContext() && inject(ssrContextKey, null))) {
-        watch(source, (value, _, onCleanup) => value != null && onCleanup(start(value)), { immediate: true, flush: "sync" });
+        watch(source, (value, _, onCleanup) => value != null && onCleanup(start(value)), {
+            immediate: true,
+            flush: "sync",
+        });
     }
 }
 
 /** Follows the store for the present source. */
-export function useStore<S, T>(source: MaybeRefOrGetter<S>, storeFor: (source: NonNullable<S>) => Store<T>): ComputedRef<T | Missing<S>> {
+export function useStore<S, T>(
+    source: MaybeRefOrGetter<S>,
+    storeFor: (source: NonNullable<S>) => Store<T>,
+): ComputedRef<T | Missing<S>> {
     // A getter that returns the same source again keeps its store.
     const current = computed(() => toValue(source));
     const store = computed(() => (current.value == null ? undefined : storeFor(current.value)));
     const changes = shallowRef(false);
-    useSubscription(() => store.value, (each) => {
-        const unsubscribe = each.subscribe(() => triggerRef(changes));
-        triggerRef(changes);
-        return unsubscribe;
-    });
+    useSubscription(
+        () => store.value,
+        (each) => {
+            const unsubscribe = each.subscribe(() => triggerRef(changes));
+            triggerRef(changes);
+            return unsubscribe;
+        },
+    );
     return computed(() => {
         void changes.value;
         return store.value?.get() as T | Missing<S>;

@@ -4,8 +4,18 @@ import { load as instantiate } from "../functions.wasm-runtime.js";
 import type * as local from "../thalweg-local.js";
 
 const NAMES = [
-    "create_doc", "free_doc", "doc_insert", "doc_update", "doc_delete", "doc_merge_remote", "doc_get_pending",
-    "doc_sync_state", "ephemeral_set", "ephemeral_get", "ephemeral_get_all", "ephemeral_merge",
+    "create_doc",
+    "free_doc",
+    "doc_insert",
+    "doc_update",
+    "doc_delete",
+    "doc_merge_remote",
+    "doc_get_pending",
+    "doc_sync_state",
+    "ephemeral_set",
+    "ephemeral_get",
+    "ephemeral_get_all",
+    "ephemeral_merge",
 ] as const;
 
 /** Tables and ephemeral stores by handle. Results and errors are those of the same functions in `thalweg/local`. */
@@ -16,8 +26,9 @@ async function read(url: URL): Promise<Uint8Array> {
     if (url.protocol === "file:") {
         // The name is a variable, because bundlers for browsers fail on imports of Node.js.
         const name = "node:fs/promises";
-        const files: { readFile(url: URL): Promise<Uint8Array> } =
-            await import(/* @vite-ignore */ /* webpackIgnore: true */ name);
+        const files: { readFile(url: URL): Promise<Uint8Array> } = await import(
+            /* @vite-ignore */ /* webpackIgnore: true */ name
+        );
         return files.readFile(url);
     }
     const response = await fetch(url);
@@ -39,7 +50,10 @@ export async function load(source?: URL | Uint8Array): Promise<DocumentFunctions
     const bytes = given instanceof URL ? await read(given) : given;
     const { exports } = await instantiate(bytes).catch((cause: unknown) => {
         throw cause instanceof WebAssembly.CompileError
-            ? new Error("functions.wasm is damaged, or this engine lacks WebAssembly GC; thalweg/local has the same functions", { cause })
+            ? new Error(
+                  "functions.wasm is damaged, or this engine lacks WebAssembly GC; thalweg/local has the same functions",
+                  { cause },
+              )
             : cause;
     });
     const bind = (name: string) => (a: unknown, b: unknown, c: unknown, d: unknown, e: unknown) => {

@@ -36,8 +36,15 @@ export function clausesOf({ state }: Editor): ListedClause[] {
         }
         seen.add(id);
         const label = outline.accepted.reference({ target: id })!;
-        const text = node.textBetween(0, Math.min(node.content.size, MAX_WORDS), "", (leaf) => outline.at(outline.indexOf(leaf) ?? -1) ?? " ");
-        return label === "" || noteOf(entry) !== undefined ? [] : [{ id: id!, label, level: clause.level ?? 0, text: text.slice(0, MAX_WORDS), position }];
+        const text = node.textBetween(
+            0,
+            Math.min(node.content.size, MAX_WORDS),
+            "",
+            (leaf) => outline.at(outline.indexOf(leaf) ?? -1) ?? " ",
+        );
+        return label === "" || noteOf(entry) !== undefined
+            ? []
+            : [{ id: id!, label, level: clause.level ?? 0, text: text.slice(0, MAX_WORDS), position }];
     });
 }
 
@@ -55,7 +62,11 @@ const TEXTS = {
 
 export type ControlTexts = { readonly [Name in keyof typeof TEXTS]?: string };
 
-function element<Name extends keyof HTMLElementTagNameMap>(name: Name, attributes: Record<string, string>, ...children: (Node | string)[]): HTMLElementTagNameMap[Name] {
+function element<Name extends keyof HTMLElementTagNameMap>(
+    name: Name,
+    attributes: Record<string, string>,
+    ...children: (Node | string)[]
+): HTMLElementTagNameMap[Name] {
     const made = document.createElement(name);
     Object.entries(attributes).forEach(([key, value]) => made.setAttribute(key, value));
     made.append(...children);
@@ -65,12 +76,25 @@ function element<Name extends keyof HTMLElementTagNameMap>(name: Name, attribute
 /* Opens a list of the clauses after a button. It closes when it loses the focus. */
 function openPicker(editor: Editor, button: HTMLElement, texts: typeof TEXTS): void {
     const id = elementId();
-    const input = element("input", { "role": "combobox", "aria-expanded": "true", "aria-controls": id, "aria-label": texts.search, "placeholder": texts.search, "form": "" });
+    const input = element("input", {
+        "role": "combobox",
+        "aria-expanded": "true",
+        "aria-controls": id,
+        "aria-label": texts.search,
+        "placeholder": texts.search,
+        "form": "",
+    });
     const list = element("div", { "id": id, "role": "listbox", "aria-label": texts.reference, "tabindex": "-1" });
     const status = element("div", { role: "status" });
     const picker = element("div", { class: "thalweg-clause-picker" }, input, list, status);
     const all = clausesOf(editor).map((clause, i) => {
-        const option = element("div", { id: `${id}-${i}`, role: "option" }, element("b", {}, clause.label), " ", clause.text);
+        const option = element(
+            "div",
+            { id: `${id}-${i}`, role: "option" },
+            element("b", {}, clause.label),
+            " ",
+            clause.text,
+        );
         option.style.paddingInlineStart = `${clause.level * 0.75 + 0.25}em`;
         option.onclick = () => editor.chain().focus().insertReference(clause.id).run();
         return { ...clause, option };
@@ -79,26 +103,33 @@ function openPicker(editor: Editor, button: HTMLElement, texts: typeof TEXTS): v
     let active = 0;
     function activate(index: number): void {
         shown[active]?.option.removeAttribute("aria-selected");
-        const option = shown[active = Math.max(0, Math.min(index, shown.length - 1))]?.option;
+        const option = shown[(active = Math.max(0, Math.min(index, shown.length - 1)))]?.option;
         option?.setAttribute("aria-selected", "true");
         input.setAttribute("aria-activedescendant", option?.id ?? "");
         list.scrollTop = (option?.offsetTop ?? 0) - list.clientHeight / 2;
     }
     function filter(): void {
         const query = input.value.trim().toLowerCase();
-        const rank = ({ label, text }: ListedClause) => [label.toLowerCase() === query, label.toLowerCase().includes(query), text.toLowerCase().includes(query)].indexOf(true);
+        const rank = ({ label, text }: ListedClause) =>
+            [
+                label.toLowerCase() === query,
+                label.toLowerCase().includes(query),
+                text.toLowerCase().includes(query),
+            ].indexOf(true);
         shown[active]?.option.removeAttribute("aria-selected");
         shown = all.filter((clause) => rank(clause) >= 0).sort((one, other) => rank(one) - rank(other));
         list.replaceChildren(...shown.map(({ option }) => option));
         status.textContent = shown.length > 0 ? "" : texts.noClauses;
         activate(query === "" ? shown.findLastIndex(({ position }) => position < editor.state.selection.from) : 0);
     }
-    const keys = new Map(Object.entries({
-        ArrowDown: () => activate(active + 1),
-        ArrowUp: () => activate(active - 1),
-        Enter: () => shown[active]?.option.click(),
-        Escape: () => editor.view.focus(),
-    }));
+    const keys = new Map(
+        Object.entries({
+            ArrowDown: () => activate(active + 1),
+            ArrowUp: () => activate(active - 1),
+            Enter: () => shown[active]?.option.click(),
+            Escape: () => editor.view.focus(),
+        }),
+    );
     input.oninput = filter;
     input.onkeydown = (event) => {
         if (keys.has(event.key) && !event.isComposing) {
@@ -133,8 +164,12 @@ export function clauseControls(editor: Editor, texts: ControlTexts = {}): HTMLEl
     const group = element("div", { "class": "thalweg-clause-controls", "role": "group", "aria-label": all.controls });
     // Tiptap's `can` would wrap all commands of the editor for each button and keystroke.
     const commands: [keyof typeof TEXTS, Command][] = [
-        ["clause", toggleClause], ["promote", changeLevel(-1)], ["demote", changeLevel(1)],
-        ["reference", insertReference("", "full")], ["note", insertNote(false)], ["goTo", goToTarget()],
+        ["clause", toggleClause],
+        ["promote", changeLevel(-1)],
+        ["demote", changeLevel(1)],
+        ["reference", insertReference("", "full")],
+        ["note", insertNote(false)],
+        ["goTo", goToTarget()],
     ];
     const updates = commands.map(([name, command]) => {
         const button = group.appendChild(element("button", { "type": "button", "data-control": name }, all[name]));
@@ -152,16 +187,23 @@ export function clauseControls(editor: Editor, texts: ControlTexts = {}): HTMLEl
         return () => {
             button.setAttribute("aria-disabled", String(!applies()));
             if (name === "clause") {
-                button.setAttribute("aria-pressed", String(clauseOf(editor.state.selection.$from.parent) !== undefined));
+                button.setAttribute(
+                    "aria-pressed",
+                    String(clauseOf(editor.state.selection.$from.parent) !== undefined),
+                );
             }
         };
     });
-    const update = () => queueMicrotask(() => {
-        if (!editor.isDestroyed) {
-            addStyle({ dom: group, root: group.isConnected ? group.getRootNode() as Document : document }, CONTROL_STYLES);
-            updates.forEach((each) => each());
-        }
-    });
+    const update = () =>
+        queueMicrotask(() => {
+            if (!editor.isDestroyed) {
+                addStyle(
+                    { dom: group, root: group.isConnected ? (group.getRootNode() as Document) : document },
+                    CONTROL_STYLES,
+                );
+                updates.forEach((each) => each());
+            }
+        });
     editor.on("transaction", update).on("update", update).on("create", update);
     update();
     return group;

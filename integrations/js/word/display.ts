@@ -25,7 +25,8 @@ const MAX_RANGES = 100;
 
 const displays = new WeakMap<object, Display>();
 
-const isLabelled = (node: Node) => isEmbed(node) || node.isTextblock && !node.type.spec.code && (clauseOf(node) ?? noteOf(node)) !== undefined;
+const isLabelled = (node: Node) =>
+    isEmbed(node) || (node.isTextblock && !node.type.spec.code && (clauseOf(node) ?? noteOf(node)) !== undefined);
 
 function setAttribute(element: Element, name: string, value: string | undefined): void {
     if (value === undefined) {
@@ -57,12 +58,23 @@ class Display {
     #retagged: TextRange[] = [];
 
     nodeView(node: Node, { dom: { ownerDocument } }: EditorView): NodeView {
-        const { dom, contentDOM } = isEmbed(node) ? { dom: ownerDocument.createElement(node.type.name === NOTE ? "sup" : "span"), contentDOM: undefined }
-            : DOMSerializer.renderSpec(ownerDocument, node.type.spec.toDOM!(node)) as { dom: HTMLElement; contentDOM?: HTMLElement };
-        dom.classList.add("thalweg-labelled", node.type.name === NOTE ? "thalweg-note" : isEmbed(node) ? "thalweg-reference" : "thalweg-block");
+        const { dom, contentDOM } = isEmbed(node)
+            ? { dom: ownerDocument.createElement(node.type.name === NOTE ? "sup" : "span"), contentDOM: undefined }
+            : (DOMSerializer.renderSpec(ownerDocument, node.type.spec.toDOM!(node)) as {
+                  dom: HTMLElement;
+                  contentDOM?: HTMLElement;
+              });
+        dom.classList.add(
+            "thalweg-labelled",
+            node.type.name === NOTE ? "thalweg-note" : isEmbed(node) ? "thalweg-reference" : "thalweg-block",
+        );
         // The copy of a long list's formats in each element would only take memory.
         dom.removeAttribute("data-thalweg-number");
-        setAttribute(dom, "role", node.type.name === NOTE ? "doc-noteref" : noteOf(node) === undefined ? undefined : "doc-footnote");
+        setAttribute(
+            dom,
+            "role",
+            node.type.name === NOTE ? "doc-noteref" : noteOf(node) === undefined ? undefined : "doc-footnote",
+        );
         setFont(dom, node);
         this.#elements.add(dom);
         this.#invalidate();
@@ -76,7 +88,8 @@ class Display {
                 }
                 return isSame;
             },
-            ignoreMutation: ({ type, target }) => (contentDOM ? type === "attributes" && target === dom : type !== "selection"),
+            ignoreMutation: ({ type, target }) =>
+                contentDOM ? type === "attributes" && target === dom : type !== "selection",
             destroy: () => this.#invalidate(),
         };
     }
@@ -88,7 +101,10 @@ class Display {
     }
 
     follow(edits: readonly Edit[]): void {
-        this.#retagged = this.#retagged.map(({ from, to }) => ({ from: transformPosition(from, edits, false), to: transformPosition(to, edits, true) }));
+        this.#retagged = this.#retagged.map(({ from, to }) => ({
+            from: transformPosition(from, edits, false),
+            to: transformPosition(to, edits, true),
+        }));
         let position = 0;
         for (const edit of edits) {
             const from = position;
@@ -113,7 +129,7 @@ class Display {
                 const { view } = this;
                 // While an input method delays changes, the tags of the text cannot be found.
                 if (view && !this.#painted && (!optionsOf(view.state) || toTextPosition(view.state, 0) !== undefined)) {
-                    this.#paint(view, this.#outline = new Outline(view.state));
+                    this.#paint(view, (this.#outline = new Outline(view.state)));
                 }
             });
         }
@@ -121,19 +137,28 @@ class Display {
 
     #checkTags(): void {
         const text = this.view && runsIn(this.view.state)?.text;
-        if (this.#retagged.splice(0).some((range) => text && spansIn(text, range).some(({ insert }) => insert.includes(MARKER)))) {
+        if (
+            this.#retagged
+                .splice(0)
+                .some((range) => text && spansIn(text, range).some(({ insert }) => insert.includes(MARKER)))
+        ) {
             this.#invalidate();
         }
     }
 
     /** Returns the present labels. With a node, it has that one if the editor does. */
     outline(node?: Node): Outline {
-        return this.#outline = this.#outline && (!node || this.#outline.indexOf(node) !== undefined) ? this.#outline : new Outline(this.view!.state);
+        return (this.#outline =
+            this.#outline && (!node || this.#outline.indexOf(node) !== undefined)
+                ? this.#outline
+                : new Outline(this.view!.state));
     }
 
     #paint(view: EditorView, outline: Outline): void {
         // Finding each element by its position would take quadratic time.
-        const elements = [...view.dom.querySelectorAll(".thalweg-labelled")].filter((element) => this.#elements.has(element)).values();
+        const elements = [...view.dom.querySelectorAll(".thalweg-labelled")]
+            .filter((element) => this.#elements.has(element))
+            .values();
         outline.entries.forEach(({ node, tagged, struck }, index) => {
             const element = isLabelled(node) ? elements.next().value : undefined;
             if (!element) {
@@ -153,11 +178,14 @@ class Display {
     }
 }
 
-const spansIn = (text: CollaborativeText, { from, to }: TextRange) => text.contents(Math.min(from, text.length), Math.min(to, text.length)) as Span[];
+const spansIn = (text: CollaborativeText, { from, to }: TextRange) =>
+    text.contents(Math.min(from, text.length), Math.min(to, text.length)) as Span[];
 
 function labelerOf(display: Display, text: CollaborativeText): Labeler {
     const labelFor = (type: unknown, attrs: Attrs, struck: boolean) =>
-        (type === REFERENCE || type === NOTE ? display.outline().describe({ type, attrs }, struck) ?? DANGLING : undefined);
+        type === REFERENCE || type === NOTE
+            ? (display.outline().describe({ type, attrs }, struck) ?? DANGLING)
+            : undefined;
     return {
         node: ({ type, attributes }, struck) => labelFor(type, attributes, struck),
         quote(quote, rangeOf) {
@@ -166,10 +194,17 @@ function labelerOf(display: Display, text: CollaborativeText): Labeler {
             const labels = (range ? spansIn(text, range) : []).flatMap(({ insert, attributes = {} }) => {
                 const { $embed, $block } = attributes;
                 const label = labelFor($embed, attrsOf(attributes), isStruck(attributes)) ?? MARKER;
-                return $block !== undefined && $block !== "image" ? [] : insert.split(MARKER).slice(1).map(() => ($embed === NOTE ? `[${label}]` : label));
+                return $block !== undefined && $block !== "image"
+                    ? []
+                    : insert
+                          .split(MARKER)
+                          .slice(1)
+                          .map(() => ($embed === NOTE ? `[${label}]` : label));
             });
             // Otherwise users have changed them since.
-            return labels.length === parts.length - 1 ? parts.map((part, i) => part + (labels[i] ?? "")).join("") : quote;
+            return labels.length === parts.length - 1
+                ? parts.map((part, i) => part + (labels[i] ?? "")).join("")
+                : quote;
         },
     };
 }
@@ -178,7 +213,7 @@ function labelerOf(display: Display, text: CollaborativeText): Labeler {
 export function labelOf(view: object | undefined, node: Node): string | undefined {
     const outline = isLabelled(node) ? displays.get(view ?? {})?.outline(node) : undefined;
     const index = outline?.indexOf(node);
-    return index === undefined ? undefined : outline!.at(index) ?? DANGLING;
+    return index === undefined ? undefined : (outline!.at(index) ?? DANGLING);
 }
 
 /* Gives a reference or a note the words that it leads to as its tooltip. */
@@ -195,7 +230,8 @@ function addTitle(view: EditorView, { target }: MouseEvent): void {
 export function labelDisplay(): Plugin {
     const display = new Display();
     // ProseMirror draws a node itself if it gets no view.
-    const create = ((node, view) => (isLabelled(node) ? display.nodeView(node, view) : undefined)) as NodeViewConstructor;
+    const create = ((node, view) =>
+        isLabelled(node) ? display.nodeView(node, view) : undefined) as NodeViewConstructor;
     return new Plugin({
         props: {
             attributes: { class: "thalweg-word" },
@@ -203,7 +239,7 @@ export function labelDisplay(): Plugin {
             handleDOMEvents: { mouseover: addTitle },
         },
         view(view) {
-            displays.set(display.view = view, display);
+            displays.set((display.view = view), display);
             const unsubscribe = runsIn(view.state)?.text.on("changed", ({ edits }) => display.follow(edits));
             const text = optionsOf(view.state)?.text;
             const labeler = text && labelerOf(display, collaborativeText(text));

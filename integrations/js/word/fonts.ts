@@ -19,16 +19,30 @@ function fontOf(block: Node): Mark | undefined {
 function neighbourOf({ selection: { $from } }: EditorState): Node | undefined {
     const { parent } = $from;
     const offsets = [...Array.from({ length: REACH }, (_, i) => -1 - i), 1];
-    return offsets.map((offset) => $from.node(-1).maybeChild($from.index(-1) + offset)).find((node): node is Node =>
-        node?.type === parent.type && node.childCount > 0 && node.attrs.level === parent.attrs.level && !noteOf(node) === !noteOf(parent));
+    return offsets
+        .map((offset) => $from.node(-1).maybeChild($from.index(-1) + offset))
+        .find(
+            (node): node is Node =>
+                node?.type === parent.type &&
+                node.childCount > 0 &&
+                node.attrs.level === parent.attrs.level &&
+                !noteOf(node) === !noteOf(parent),
+        );
 }
 
 /** Gives what is typed into an empty block the font of its neighbour, unless the user has chosen marks. */
-export const inheritedFont = (): Plugin => new Plugin({
-    appendTransaction(_, __, state) {
-        const { empty, $from: { parent } } = state.selection;
-        const neighbour = empty && !state.storedMarks && parent.isTextblock && parent.childCount === 0 ? neighbourOf(state) : undefined;
-        const font = neighbour && fontOf(neighbour);
-        return font && state.tr.setStoredMarks([font]);
-    },
-});
+export const inheritedFont = (): Plugin =>
+    new Plugin({
+        appendTransaction(_, __, state) {
+            const {
+                empty,
+                $from: { parent },
+            } = state.selection;
+            const neighbour =
+                empty && !state.storedMarks && parent.isTextblock && parent.childCount === 0
+                    ? neighbourOf(state)
+                    : undefined;
+            const font = neighbour && fontOf(neighbour);
+            return font && state.tr.setStoredMarks([font]);
+        },
+    });

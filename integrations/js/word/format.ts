@@ -37,17 +37,30 @@ export type Reader<T> = (value: unknown) => T | undefined;
 
 export const string: Reader<string> = (value) => (typeof value === "string" ? value : undefined);
 export const flag: Reader<true> = (value) => value === true || undefined;
-export const integer = (max: number): Reader<number> => (value) => (Number.isInteger(value) && Number(value) >= 0 && Number(value) <= max ? Number(value) : undefined);
+export const integer =
+    (max: number): Reader<number> =>
+    (value) =>
+        Number.isInteger(value) && Number(value) >= 0 && Number(value) <= max ? Number(value) : undefined;
 
 function members<T>(value: unknown, readers: { readonly [Name in keyof T]-?: Reader<T[Name]> }): Partial<T> {
-    const entries = Object.entries<Reader<unknown>>(readers).map(([name, read]) => [name, read((Object(value) as Attrs)[name])]);
+    const entries = Object.entries<Reader<unknown>>(readers).map(([name, read]) => [
+        name,
+        read((Object(value) as Attrs)[name]),
+    ]);
     return Object.fromEntries(entries.filter(([, member]) => member !== undefined)) as Partial<T>;
 }
 
-const readFormat = (value: unknown) => members<Format>(value, {
-    text: (text) => string(text)?.slice(0, MAX_TEXT),
-    style: string, start: integer(MAX_START), restart: flag, restartAfter: integer(LEVELS - 1), legal: flag, tight: flag, indent: integer(20),
-});
+const readFormat = (value: unknown) =>
+    members<Format>(value, {
+        text: (text) => string(text)?.slice(0, MAX_TEXT),
+        style: string,
+        start: integer(MAX_START),
+        restart: flag,
+        restartAfter: integer(LEVELS - 1),
+        legal: flag,
+        tight: flag,
+        indent: integer(20),
+    });
 
 const clauses = new WeakMap<object, Clause | undefined>();
 
@@ -58,10 +71,13 @@ export const readClause: Reader<Clause> = (value) => {
     }
     if (!clauses.has(value)) {
         const clause = members<Clause>(value, {
-            list: string, instance: string, level: integer(LEVELS - 1), hidden: flag,
+            list: string,
+            instance: string,
+            level: integer(LEVELS - 1),
+            hidden: flag,
             formats: (formats) => (Array.isArray(formats) ? formats.slice(0, LEVELS).map(readFormat) : undefined),
         });
-        clauses.set(value, clause.list !== undefined && clause.formats ? clause as Clause : undefined);
+        clauses.set(value, clause.list !== undefined && clause.formats ? (clause as Clause) : undefined);
     }
     return clauses.get(value);
 };

@@ -11,8 +11,14 @@ import { entriesOf, type Entry } from "./outline.js";
 
 function changesStructure({ steps, docs }: Transaction): boolean {
     const isStructure = (node: Node) => node.isBlock || node.type.name === NOTE;
-    return steps.some((step, i) => step instanceof ReplaceAroundStep
-        || step instanceof ReplaceStep && [step.slice, docs[i]!.slice(step.from, step.to)].some(({ content }) => content.content.some(isStructure)));
+    return steps.some(
+        (step, i) =>
+            step instanceof ReplaceAroundStep ||
+            (step instanceof ReplaceStep &&
+                [step.slice, docs[i]!.slice(step.from, step.to)].some(({ content }) =>
+                    content.content.some(isStructure),
+                )),
+    );
 }
 
 /** One change of the user. What it has added gives way to what has been there before. */
@@ -33,11 +39,19 @@ class Repair {
             // A block is where its first character is. So Enter at its start adds the upper block.
             const inside = node.isTextblock ? 1 : 0;
             const first = mapping.mapResult(position + inside, 1);
-            const moved = first.deleted || node.isTextblock && node.content.size === 0 ? undefined : byPosition.get(first.pos - inside);
+            const moved =
+                first.deleted || (node.isTextblock && node.content.size === 0)
+                    ? undefined
+                    : byPosition.get(first.pos - inside);
             const stayed = node.isTextblock ? byPosition.get(mapping.map(position + 1, -1) - 1) : undefined;
             if (moved?.node.isTextblock === node.isTextblock) {
                 this.#origins.set(moved, old);
-            } else if (stayed && stayed.attrs[ID] === old.attrs[ID] && noteOf(stayed) === noteOf(old) && !this.#origins.has(stayed)) {
+            } else if (
+                stayed &&
+                stayed.attrs[ID] === old.attrs[ID] &&
+                noteOf(stayed) === noteOf(old) &&
+                !this.#origins.has(stayed)
+            ) {
                 this.#origins.set(stayed, old);
             }
         }
@@ -61,7 +75,10 @@ class Repair {
     identifyBlocks(): void {
         for (const [entry, old] of this.#origins) {
             // Commands that change the type of a block reset its attributes.
-            if ((old.attrs[ID] ?? noteOf(old)) !== undefined && (entry.attrs[ID] !== old.attrs[ID] || noteOf(entry) !== noteOf(old))) {
+            if (
+                (old.attrs[ID] ?? noteOf(old)) !== undefined &&
+                (entry.attrs[ID] !== old.attrs[ID] || noteOf(entry) !== noteOf(old))
+            ) {
                 [ID, NUMBER, NOTE_ID].forEach((name) => this.#set(entry, name, old.attrs[name] ?? null));
             }
         }
@@ -78,7 +95,11 @@ class Repair {
 
     /** Lets pasted blocks belong to the note or the main text around them, unless they have come with their own note. */
     adoptBlocks(): void {
-        const pasted = new Set<unknown>(this.#added().filter(({ type }) => type === NOTE).map(({ attrs }) => attrs.id));
+        const pasted = new Set<unknown>(
+            this.#added()
+                .filter(({ type }) => type === NOTE)
+                .map(({ attrs }) => attrs.id),
+        );
         let around: string | undefined;
         for (const entry of this.#after.filter(({ node }) => node.isBlock)) {
             const old = this.#origins.get(entry);
@@ -102,30 +123,40 @@ class Repair {
             this.#set(note, "id", id);
             bodyIn(added).forEach((block) => this.#set(block, NOTE_ID, id));
             if (bodyIn(added).length === 0 && (id !== note.attrs.id || bodyIn(kept).length === 0)) {
-                missing.set(id, bodyIn(kept).map(({ node }) => node));
+                missing.set(
+                    id,
+                    bodyIn(kept).map(({ node }) => node),
+                );
             }
         }
-        const gone = new Set<unknown>(this.#before.filter(({ type, attrs, struck }) => deletes && type === NOTE && !struck && !taken.has(attrs.id)).map(({ attrs }) => attrs.id));
-        for (const { node, position } of kept.filter((entry) => gone.has(noteOf(entry))).sort((one, other) => other.position - one.position)) {
+        const gone = new Set<unknown>(
+            this.#before
+                .filter(({ type, attrs, struck }) => deletes && type === NOTE && !struck && !taken.has(attrs.id))
+                .map(({ attrs }) => attrs.id),
+        );
+        for (const { node, position } of kept
+            .filter((entry) => gone.has(noteOf(entry)))
+            .sort((one, other) => other.position - one.position)) {
             tr.deleteRange(position, position + node.nodeSize);
         }
         missing.forEach((blocks, id) => insertBody(tr, id, blocks));
     }
 }
 
-export const uniqueIds = (): Plugin => new Plugin({
-    appendTransaction(transactions, before, after) {
-        if (transactions.some(isRemote) || !transactions.some(changesStructure)) {
-            return undefined;
-        }
-        const events = transactions.map((tr) => tr.getMeta("uiEvent") as unknown);
-        const repair = new Repair(before, after, new Mapping(transactions.flatMap(({ mapping }) => mapping.maps)));
-        repair.identifyBlocks();
-        if (events.includes("paste") || events.includes("drop")) {
-            repair.adoptBlocks();
-        }
-        // The body of a cut note waits for the paste.
-        repair.completeNotes(!events.includes("cut"));
-        return repair.tr.docChanged ? repair.tr.setStoredMarks(after.storedMarks) : undefined;
-    },
-});
+export const uniqueIds = (): Plugin =>
+    new Plugin({
+        appendTransaction(transactions, before, after) {
+            if (transactions.some(isRemote) || !transactions.some(changesStructure)) {
+                return undefined;
+            }
+            const events = transactions.map((tr) => tr.getMeta("uiEvent") as unknown);
+            const repair = new Repair(before, after, new Mapping(transactions.flatMap(({ mapping }) => mapping.maps)));
+            repair.identifyBlocks();
+            if (events.includes("paste") || events.includes("drop")) {
+                repair.adoptBlocks();
+            }
+            // The body of a cut note waits for the paste.
+            repair.completeNotes(!events.includes("cut"));
+            return repair.tr.docChanged ? repair.tr.setStoredMarks(after.storedMarks) : undefined;
+        },
+    });

@@ -1,7 +1,20 @@
 // Computes the labels of clauses, references and notes, as ComputedLabels.java does. docs/specifications/numbering.md has the rules.
 
 import type { Attrs } from "prosemirror-model";
-import { clauseOf, formatOf, ID, integer, LEVELS, MAX_START, MAX_TEXT, NOTE, noteOf, REFERENCE, string, type Clause } from "./format.js";
+import {
+    clauseOf,
+    formatOf,
+    ID,
+    integer,
+    LEVELS,
+    MAX_START,
+    MAX_TEXT,
+    NOTE,
+    noteOf,
+    REFERENCE,
+    string,
+    type Clause,
+} from "./format.js";
 import { numeral } from "./numerals.js";
 
 /** The start of a block, a reference or a note. */
@@ -23,19 +36,30 @@ const PLACEHOLDER = /%([1-9])/g;
 
 function part({ clause, counters }: Counted, level: number, numeric = false): string {
     const { text = "", style, legal } = formatOf(clause, level);
-    return style === "bullet" ? "" : (numeric ? text.replace(/[\p{L}\s]/gu, "") : text).replace(PLACEHOLDER, (_, digit: string) => {
-        const other = Number(digit) - 1;
-        const { style: own = "decimal" } = formatOf(clause, other);
-        return other > level ? "" : numeral(counters[other]!, legal && own !== "decimalZero" ? "decimal" : own);
-    }).slice(0, MAX_TEXT).trim();
+    return style === "bullet"
+        ? ""
+        : (numeric ? text.replace(/[\p{L}\s]/gu, "") : text)
+              .replace(PLACEHOLDER, (_, digit: string) => {
+                  const other = Number(digit) - 1;
+                  const { style: own = "decimal" } = formatOf(clause, other);
+                  return other > level
+                      ? ""
+                      : numeral(counters[other]!, legal && own !== "decimalZero" ? "decimal" : own);
+              })
+              .slice(0, MAX_TEXT)
+              .trim();
 }
 
 function referenceTo(target: Counted, { form, numeric }: Attrs, context: Counted | undefined): string {
     const { clause, counters, skipped } = target;
-    const isShared = (level: number) => context?.clause.list === clause.list && counters.slice(0, level + 1).every((each, i) => each === context.counters[i]);
+    const isShared = (level: number) =>
+        context?.clause.list === clause.list &&
+        counters.slice(0, level + 1).every((each, i) => each === context.counters[i]);
     let [label, level] = ["", counters.length - 1];
     do {
-        const [own, text = ""] = skipped[level] ? [""] : [part(target, level, numeric === true), formatOf(clause, level).text];
+        const [own, text = ""] = skipped[level]
+            ? [""]
+            : [part(target, level, numeric === true), formatOf(clause, level).text];
         label = (/^[\p{L}\p{Nd}]/u.test(label) ? own : own.replace(/\.+$/, "")) + label;
         level = Math.min(level, ...Array.from(text.matchAll(PLACEHOLDER), ([, digit]) => Number(digit) - 1)) - 1;
     } while (level >= 0 && form !== "own" && !(form === "relative" && isShared(level)));
@@ -58,38 +82,49 @@ export class Labels {
         let context: Counted | undefined;
         let body: string | undefined;
         // References can precede their targets, and bodies their notes.
-        this.all = items.map((item): (() => string | undefined) | string | undefined => {
-            if (!item || item.type === NOTE) {
-                return item ? this.#countNote(item.attrs) : "";
-            }
-            if (item.type === REFERENCE) {
-                const place = body === undefined ? context : undefined;
-                return () => this.reference(item.attrs, place);
-            }
-            const [clause, note] = [clauseOf(item), body = noteOf(item)];
-            context = clause ? this.#countClause(clause, string(item.attrs[ID])) : context;
-            if (note !== undefined && !bodies.has(note)) {
-                bodies.add(note);
-                return () => this.#notes.get(note);
-            }
-            return !clause || clause.hidden ? "" : formatOf(clause).style === "bullet" ? "•" : part(context!, clause.level ?? 0);
-        }).map((label) => (typeof label === "function" ? label() : label));
+        this.all = items
+            .map((item): (() => string | undefined) | string | undefined => {
+                if (!item || item.type === NOTE) {
+                    return item ? this.#countNote(item.attrs) : "";
+                }
+                if (item.type === REFERENCE) {
+                    const place = body === undefined ? context : undefined;
+                    return () => this.reference(item.attrs, place);
+                }
+                const [clause, note] = [clauseOf(item), (body = noteOf(item))];
+                context = clause ? this.#countClause(clause, string(item.attrs[ID])) : context;
+                if (note !== undefined && !bodies.has(note)) {
+                    bodies.add(note);
+                    return () => this.#notes.get(note);
+                }
+                return !clause || clause.hidden
+                    ? ""
+                    : formatOf(clause).style === "bullet"
+                      ? "•"
+                      : part(context!, clause.level ?? 0);
+            })
+            .map((label) => (typeof label === "function" ? label() : label));
     }
 
     /** Returns the label of a reference with some attributes, or undefined if it is dangling. */
     reference(attrs: Attrs, context?: Counted): string | undefined {
         const target = this.#clauses.get(attrs.target);
-        return string(attrs.target) === undefined ? string(attrs.label)
-            : attrs.form === "note" ? this.#notes.get(attrs.target) : target && referenceTo(target, attrs, context);
+        return string(attrs.target) === undefined
+            ? string(attrs.label)
+            : attrs.form === "note"
+              ? this.#notes.get(attrs.target)
+              : target && referenceTo(target, attrs, context);
     }
 
     #countClause(clause: Clause, id: string | undefined): Counted {
         const { list, instance = "", level = 0 } = clause;
-        const { counters, skipped } = this.#lists.get(list) ?? this.#lists.set(list, { counters: [], skipped: [] }).get(list)!;
+        const { counters, skipped } =
+            this.#lists.get(list) ?? this.#lists.set(list, { counters: [], skipped: [] }).get(list)!;
         const { start = 1, restart } = formatOf(clause);
         // The first clause of an instance and level uses up the restart, also if its own format has none.
         const place = JSON.stringify([list, instance, level]);
-        counters[level] = counters[level] === undefined || restart && !this.#restarted.has(place) ? start : counters[level] + 1;
+        counters[level] =
+            counters[level] === undefined || (restart && !this.#restarted.has(place)) ? start : counters[level] + 1;
         this.#restarted.add(place);
         skipped[level] = false;
         for (let other = 0; other < LEVELS; other++) {
@@ -109,9 +144,17 @@ export class Labels {
 
     #countNote({ id, endnote, style, start, custom }: Attrs): string | undefined {
         if (typeof id === "string" && !this.#notes.has(id)) {
-            const [kind, usual] = endnote === true ? ["endnote", "lowerRoman"] as const : ["footnote", "decimal"] as const;
-            this.#notes.set(id, custom === true ? ""
-                : numeral(this.#lastNumbers[kind] = integer(MAX_START)(start) ?? this.#lastNumbers[kind] + 1, string(style) ?? usual).slice(0, MAX_TEXT));
+            const [kind, usual] =
+                endnote === true ? (["endnote", "lowerRoman"] as const) : (["footnote", "decimal"] as const);
+            this.#notes.set(
+                id,
+                custom === true
+                    ? ""
+                    : numeral(
+                          (this.#lastNumbers[kind] = integer(MAX_START)(start) ?? this.#lastNumbers[kind] + 1),
+                          string(style) ?? usual,
+                      ).slice(0, MAX_TEXT),
+            );
         }
         return this.#notes.get(id);
     }

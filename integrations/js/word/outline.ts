@@ -23,7 +23,8 @@ export interface Entry extends Item {
 
 export const isEmbed = ({ type }: Node): boolean => type.name === REFERENCE || type.name === NOTE;
 
-export const optionsOf = (state: EditorState): CollaborationOptions | undefined => key.get(state)?.spec.thalwegOptions as CollaborationOptions | undefined;
+export const optionsOf = (state: EditorState): CollaborationOptions | undefined =>
+    key.get(state)?.spec.thalwegOptions as CollaborationOptions | undefined;
 
 /** Returns the suggestions that an editor shows. */
 export const runsIn = (state: EditorState): Runs | undefined => runsOf.get(optionsOf(state)?.suggestions ?? {});
@@ -39,7 +40,7 @@ export function entriesOf(state: EditorState): Entry[] {
     }
     const entries: Entry[] = [];
     state.doc.descendants((node, position) => {
-        if (node.isTextblock || node.isBlock && node.isLeaf || isEmbed(node)) {
+        if (node.isTextblock || (node.isBlock && node.isLeaf) || isEmbed(node)) {
             const tagged = markers.size > 0 ? markers.get(toTextPosition(state, position)) : undefined;
             entries.push({ type: node.type.name, attrs: node.attrs, node, position, tagged, struck: isStruck(tagged) });
         }
@@ -49,7 +50,11 @@ export function entriesOf(state: EditorState): Entry[] {
 
 function inBase(entry: Entry): Item | undefined {
     const { type, tagged } = entry;
-    return !tagged ? entry : markOfKind(tagged, "insertion") ? undefined : { type, attrs: attrsOf(baseAttributes(tagged)) };
+    return !tagged
+        ? entry
+        : markOfKind(tagged, "insertion")
+          ? undefined
+          : { type, attrs: attrsOf(baseAttributes(tagged)) };
 }
 
 /** What is struck has its label of the base, and all else that of the text with all suggestions accepted. */
@@ -61,7 +66,7 @@ export class Outline {
     readonly #indexes = new Map<Attrs, number>();
 
     constructor(state: EditorState) {
-        const entries = this.entries = entriesOf(state);
+        const entries = (this.entries = entriesOf(state));
         this.accepted = new Labels(entries.map((entry) => (entry.struck ? undefined : entry)));
         this.#base = entries.some(({ struck }) => struck) ? new Labels(entries.map(inBase)) : this.accepted;
         entries.forEach(({ attrs }, i) => this.#indexes.set(attrs, i));
@@ -78,6 +83,8 @@ export class Outline {
 
     /** Returns the label of a reference or a note apart from its place, or undefined if that is dangling. */
     describe({ type, attrs }: Item, struck: boolean): string | undefined {
-        return (struck ? this.#base : this.accepted).reference(type === NOTE ? { target: attrs.id as unknown, form: "note" } : attrs);
+        return (struck ? this.#base : this.accepted).reference(
+            type === NOTE ? { target: attrs.id as unknown, form: "note" } : attrs,
+        );
     }
 }

@@ -3,7 +3,21 @@
 import { Extension, Node, type Attribute } from "@tiptap/core";
 import { labelText } from "./clipboard.js";
 import { DANGLING, labelOf } from "./display.js";
-import { clauseOf, flag, formatOf, ID, integer, MAX_START, NOTE, NOTE_ID, NUMBER, readClause, REFERENCE, string, type Reader } from "./format.js";
+import {
+    clauseOf,
+    flag,
+    formatOf,
+    ID,
+    integer,
+    MAX_START,
+    NOTE,
+    NOTE_ID,
+    NUMBER,
+    readClause,
+    REFERENCE,
+    string,
+    type Reader,
+} from "./format.js";
 
 export const BLOCKS = ["paragraph", "heading", "codeBlock", "image"];
 
@@ -16,11 +30,14 @@ const STEP_REM = 1.5;
 const readIndent = integer(1000);
 
 /* Half a surrogate pair cannot be stored. */
-const isStorable = (value: unknown) => typeof value !== "string" || value.length <= MAX_STRING && !/\p{Surrogate}/u.test(value);
+const isStorable = (value: unknown) =>
+    typeof value !== "string" || (value.length <= MAX_STRING && !/\p{Surrogate}/u.test(value));
 
 function parsed(json: string): unknown {
     try {
-        return json.length > MAX_JSON ? undefined : JSON.parse(json, (_, value: unknown) => (isStorable(value) ? value : undefined));
+        return json.length > MAX_JSON
+            ? undefined
+            : JSON.parse(json, (_, value: unknown) => (isStorable(value) ? value : undefined));
     } catch {
         return undefined;
     }
@@ -33,7 +50,15 @@ function attribute(name: string, html: string, read: Reader<unknown>): Record<st
             default: null,
             parseHTML(element) {
                 const text = element.getAttribute(html);
-                return (text === null ? undefined : read !== string ? read(parsed(text)) : isStorable(text) ? text : undefined) ?? null;
+                return (
+                    (text === null
+                        ? undefined
+                        : read !== string
+                          ? read(parsed(text))
+                          : isStorable(text)
+                            ? text
+                            : undefined) ?? null
+                );
             },
             renderHTML(attrs) {
                 const value = read(attrs[name]);
@@ -46,7 +71,13 @@ function attribute(name: string, html: string, read: Reader<unknown>): Record<st
 export const BlockAttributes = Extension.create({
     name: "thalwegBlocks",
     addGlobalAttributes: () => [
-        { types: ["paragraph", "heading"], attributes: { ...attribute(NUMBER, "data-thalweg-number", readClause), ...attribute(ID, "data-thalweg-id", string) } },
+        {
+            types: ["paragraph", "heading"],
+            attributes: {
+                ...attribute(NUMBER, "data-thalweg-number", readClause),
+                ...attribute(ID, "data-thalweg-id", string),
+            },
+        },
         {
             types: BLOCKS,
             attributes: {
@@ -76,7 +107,11 @@ function embed(name: string, type: string, readers: Record<string, Reader<unknow
         group: "inline",
         inline: true,
         atom: true,
-        addAttributes: () => Object.assign({}, ...Object.entries(readers).map(([each, read]) => attribute(each, `data-${each}`, read))) as Record<string, Attribute>,
+        addAttributes: () =>
+            Object.assign(
+                {},
+                ...Object.entries(readers).map(([each, read]) => attribute(each, `data-${each}`, read)),
+            ) as Record<string, Attribute>,
         // The computed label of a block is no part of its text.
         parseHTML: () => [{ tag: `span[data-type=${type}]` }, { tag: "span[data-type=thalweg-label]", ignore: true }],
         renderHTML({ node, HTMLAttributes }) {
@@ -89,5 +124,16 @@ function embed(name: string, type: string, readers: Record<string, Reader<unknow
     });
 }
 
-export const Reference = embed(REFERENCE, "thalweg-reference", { target: string, form: string, numeric: flag, label: string });
-export const Note = embed(NOTE, "thalweg-note", { id: string, endnote: flag, style: string, start: integer(MAX_START), custom: flag });
+export const Reference = embed(REFERENCE, "thalweg-reference", {
+    target: string,
+    form: string,
+    numeric: flag,
+    label: string,
+});
+export const Note = embed(NOTE, "thalweg-note", {
+    id: string,
+    endnote: flag,
+    style: string,
+    start: integer(MAX_START),
+    custom: flag,
+});

@@ -45,7 +45,10 @@ declare module "@tiptap/core" {
     }
 }
 
-const adapt = (command: Command) => ({ state, dispatch }: CommandProps) => command(state, dispatch);
+const adapt =
+    (command: Command) =>
+    ({ state, dispatch }: CommandProps) =>
+        command(state, dispatch);
 
 /* Tiptap would begin a paragraph beside a heading. */
 function splitClause(editor: Editor): boolean {
@@ -57,17 +60,27 @@ function splitClause(editor: Editor): boolean {
     if (empty && content.size === 0) {
         return editor.commands.liftClause() || editor.commands.toggleClause();
     }
-    return type.name === "heading" && editor.chain().splitBlock().command(({ tr }) => {
-        const { storedMarks, selection: { $head } } = tr;
-        const second = $head.before();
-        for (const position of [second - tr.doc.resolve(second).nodeBefore!.nodeSize, second]) {
-            if (tr.doc.nodeAt(position)!.type !== type) {
-                tr.setNodeMarkup(position, type, attrs);
-            }
-        }
-        tr.setStoredMarks(storedMarks);
-        return true;
-    }).run();
+    return (
+        type.name === "heading" &&
+        editor
+            .chain()
+            .splitBlock()
+            .command(({ tr }) => {
+                const {
+                    storedMarks,
+                    selection: { $head },
+                } = tr;
+                const second = $head.before();
+                for (const position of [second - tr.doc.resolve(second).nodeBefore!.nodeSize, second]) {
+                    if (tr.doc.nodeAt(position)!.type !== type) {
+                        tr.setNodeMarkup(position, type, attrs);
+                    }
+                }
+                tr.setStoredMarks(storedMarks);
+                return true;
+            })
+            .run()
+    );
 }
 
 const Clauses = Extension.create({
@@ -75,9 +88,17 @@ const Clauses = Extension.create({
     // After the binding, which hides struck text from the commands of keys, and before Tiptap's own keys.
     priority: 500,
 
-    addProseMirrorPlugins: () => [labelDisplay(), uniqueIds(), inheritedFont(), new Plugin({
-        props: { handleDoubleClickOn: ({ state, dispatch }, _, node, position) => isEmbed(node) && goToTarget(position)(state, dispatch) },
-    })],
+    addProseMirrorPlugins: () => [
+        labelDisplay(),
+        uniqueIds(),
+        inheritedFont(),
+        new Plugin({
+            props: {
+                handleDoubleClickOn: ({ state, dispatch }, _, node, position) =>
+                    isEmbed(node) && goToTarget(position)(state, dispatch),
+            },
+        }),
+    ],
 
     addCommands: () => ({
         toggleClause: () => adapt(toggleClause),
@@ -156,11 +177,23 @@ export const WordKit = Extension.create<WordKitOptions>({
         const { starterKit, tableKit, image } = this.options;
         return [
             // A trailing paragraph would be a change of the other side's file that nobody has made.
-            ...(starterKit === false ? [] : [StarterKit.configure({ undoRedo: false, trailingNode: false, ...starterKit })]),
+            ...(starterKit === false
+                ? []
+                : [StarterKit.configure({ undoRedo: false, trailingNode: false, ...starterKit })]),
             ...(tableKit === false ? [] : [TableKit.configure(tableKit)]),
             ...(image === false ? [] : [Image.configure(image)]),
-            TaskList, TaskItem.configure({ nested: true }), TextStyleKit, Subscript, Superscript, Highlight.configure({ multicolor: true }),
-            TextAlign.configure({ types: BLOCKS }), BlockAttributes, Reference, Note, Clauses, ClauseClipboard,
+            TaskList,
+            TaskItem.configure({ nested: true }),
+            TextStyleKit,
+            Subscript,
+            Superscript,
+            Highlight.configure({ multicolor: true }),
+            TextAlign.configure({ types: BLOCKS }),
+            BlockAttributes,
+            Reference,
+            Note,
+            Clauses,
+            ClauseClipboard,
         ];
     },
 });

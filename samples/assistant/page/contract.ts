@@ -47,15 +47,25 @@ const editor = new Editor({
     editorProps: { attributes: { "role": "textbox", "aria-label": "Text", "aria-multiline": "true" } },
 });
 byId("editor").prepend(toolbarOf(editor));
-const form = bindForm(byId("terms"), { container, value: terms.viewWith(configurations.terms).root, comments: onFields });
+const form = bindForm(byId("terms"), {
+    container,
+    value: terms.viewWith(configurations.terms).root,
+    comments: onFields,
+});
 
 Object.assign(document.querySelector("thalweg-status")!, { container, titleOf });
 document.querySelector("thalweg-people")!.container = container;
 Object.assign(document.querySelector("thalweg-history")!, { client, container });
 
-const users: FindUsers = async (query, _signal, thread) => [...await api<string[]>("staff/colleagues"), ...thread?.internal ? [] : id.split(":", 1)]
-    .filter((name) => name !== user.name && name.startsWith(query.toLowerCase())).map((name) => ({ id: name, name }));
-Object.assign(document.querySelector("thalweg-threads")!, { comments: [onWords, onFields], internalDocument, suggestions, editor, form }, user.staff && { users });
+const users: FindUsers = async (query, _signal, thread) =>
+    [...(await api<string[]>("staff/colleagues")), ...(thread?.internal ? [] : id.split(":", 1))]
+        .filter((name) => name !== user.name && name.startsWith(query.toLowerCase()))
+        .map((name) => ({ id: name, name }));
+Object.assign(
+    document.querySelector("thalweg-threads")!,
+    { comments: [onWords, onFields], internalDocument, suggestions, editor, form },
+    user.staff && { users },
+);
 if (user.staff) {
     await offerStaffActions(id, container, suggestions);
 }

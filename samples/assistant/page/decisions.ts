@@ -4,7 +4,10 @@ import type { Suggestions } from "thalweg/suggestions";
 import { byId } from "./common";
 
 /** The ids of our suggestions. */
-export interface Decisions { accepted: string[]; declined: string[] }
+export interface Decisions {
+    accepted: string[];
+    declined: string[];
+}
 
 const NONE: Decisions = { accepted: [], declined: [] };
 
@@ -13,7 +16,7 @@ export function offerDecisions(id: string, suggestions: Suggestions): (decisions
     const key = `decisions:${id}`;
 
     function pending(): Decisions {
-        const { accepted, declined } = JSON.parse(localStorage.getItem(key) ?? "null") as Decisions | null ?? NONE;
+        const { accepted, declined } = (JSON.parse(localStorage.getItem(key) ?? "null") as Decisions | null) ?? NONE;
         const isPending = (suggestion: string) => suggestions.range(suggestion) !== undefined;
         return { accepted: accepted.filter(isPending), declined: declined.filter(isPending) };
     }
@@ -21,7 +24,8 @@ export function offerDecisions(id: string, suggestions: Suggestions): (decisions
     function show(): void {
         const { accepted, declined } = pending();
         byId("decisions").hidden = accepted.length + declined.length === 0;
-        byId("decided").textContent = `The customer has accepted ${accepted.length} and declined ${declined.length} of your pending suggestions.`;
+        byId("decided").textContent =
+            `The customer has accepted ${accepted.length} and declined ${declined.length} of your pending suggestions.`;
     }
 
     function keep({ accepted, declined }: Decisions): void {

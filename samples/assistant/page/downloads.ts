@@ -2,8 +2,18 @@
 
 import { fileLink, h, leftOut, listOf, report, run, titleOf, type Omission } from "./common";
 
-interface Change { kind: string; clause: string; author: string; side: string; before: string; after: string }
-interface Preview { changes: Change[]; omissions: Omission[] }
+interface Change {
+    kind: string;
+    clause: string;
+    author: string;
+    side: string;
+    before: string;
+    after: string;
+}
+interface Preview {
+    changes: Change[];
+    omissions: Omission[];
+}
 type Post = <Result>(path: string, fields?: Record<string, string | Blob>) => Promise<Result>;
 
 const quote = (words: string) => `“${words.replaceAll(/\n+/g, "¶")}”`;
@@ -12,8 +22,14 @@ const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.st
 function describe({ kind, clause, author, side, before, after }: Change, customer: string): string {
     // Only the application knows that a user who suggests in the page belongs to the other side.
     const owner = author === customer ? "theirs" : side;
-    const action = kind === "format" ? `formats ${before ? quote(before) : "it"}`
-        : !before ? `inserts ${quote(after)}` : !after ? `deletes ${quote(before)}` : `replaces ${quote(before)} with ${quote(after)}`;
+    const action =
+        kind === "format"
+            ? `formats ${before ? quote(before) : "it"}`
+            : !before
+              ? `inserts ${quote(after)}`
+              : !after
+                ? `deletes ${quote(before)}`
+                : `replaces ${quote(before)} with ${quote(after)}`;
     return `${clause}: ${author} ${action}${owner === "unknown" ? "" : ` (${owner})`}${kind === "untracked" ? ", without tracking" : ""}`;
 }
 
@@ -38,9 +54,27 @@ export async function prepareDownload(id: string, post: Post, notice = ""): Prom
     }
 
     const redline = h("button", { className: "primary" }, "Download redline");
-    const clean = h("button", {}, changes.length > 0 ? "Download for signing, with these changes accepted" : "Download for signing");
+    const clean = h(
+        "button",
+        {},
+        changes.length > 0 ? "Download for signing, with these changes accepted" : "Download for signing",
+    );
     redline.addEventListener("click", () => run(redline, () => download("redlines", "redline")));
     clean.addEventListener("click", () => run(clean, () => download("clean-copies", "for signing")));
-    report(h("p", {}, `${notice}The redline has ${changes.length > 0 ? "these" : "no"} open changes, and the comments for everyone.`),
-        listOf("Open changes", changes.map((each) => describe(each, id.split(":")[0]!)), true), leftOut(preview.omissions), redline, " ", clean);
+    report(
+        h(
+            "p",
+            {},
+            `${notice}The redline has ${changes.length > 0 ? "these" : "no"} open changes, and the comments for everyone.`,
+        ),
+        listOf(
+            "Open changes",
+            changes.map((each) => describe(each, id.split(":")[0]!)),
+            true,
+        ),
+        leftOut(preview.omissions),
+        redline,
+        " ",
+        clean,
+    );
 }

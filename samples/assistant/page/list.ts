@@ -3,9 +3,11 @@ import { api, byId, h, leftOut, onSubmit, report, titleOf, user, type Omission }
 const linkTo = (id: string) => h("a", { href: `contract.html?${new URLSearchParams({ id })}` }, titleOf(id));
 
 async function showContracts(): Promise<void> {
-    const ids = (await api<string[]>("contracts")).sort((one, other) => one.localeCompare(other, "en", { numeric: true }));
+    const ids = (await api<string[]>("contracts")).sort((one, other) =>
+        one.localeCompare(other, "en", { numeric: true }),
+    );
     const rows = ids.map((id) => h("li", {}, linkTo(id), h("span", {}, id.split(":")[0]!)));
-    byId("contracts").replaceChildren(...rows.length > 0 ? rows : [h("li", {}, "There are no contracts yet.")]);
+    byId("contracts").replaceChildren(...(rows.length > 0 ? rows : [h("li", {}, "There are no contracts yet.")]));
 }
 
 document.querySelector("select")!.append(...user.customers.map((name) => new Option(name)));

@@ -11,7 +11,14 @@ const FORMATS: [string, Command, string][] = [
     ["Bold", (chain) => chain.toggleBold(), "bold"],
     ["Italic", (chain) => chain.toggleItalic(), "italic"],
     ["Underline", (chain) => chain.toggleUnderline(), "underline"],
-    ["Heading", (chain) => chain.command(({ editor, commands }) => (editor.isActive("heading") ? commands.setParagraph() : commands.setHeading({ level: 2 }))), "heading"],
+    [
+        "Heading",
+        (chain) =>
+            chain.command(({ editor, commands }) =>
+                editor.isActive("heading") ? commands.setParagraph() : commands.setHeading({ level: 2 }),
+            ),
+        "heading",
+    ],
     ["List", (chain) => chain.toggleBulletList(), "bulletList"],
 ];
 
@@ -26,7 +33,11 @@ const IN_TABLE: [string, Command][] = [
 export function toolbarOf(editor: Editor): HTMLElement {
     function button(label: string, command: Command, applies: () => boolean, format?: string): HTMLElement {
         // The editor keeps the focus and its selection.
-        const element = h("button", { onmousedown: (event) => event.preventDefault(), onclick: () => command(editor.chain().focus()).run() }, label);
+        const element = h(
+            "button",
+            { onmousedown: (event) => event.preventDefault(), onclick: () => command(editor.chain().focus()).run() },
+            label,
+        );
         function update(): void {
             element.disabled = !editor.isEditable || !applies();
             element.ariaPressed = format ? String(editor.isActive(format)) : null;
@@ -40,10 +51,21 @@ export function toolbarOf(editor: Editor): HTMLElement {
     // In Word, a paragraph has either a number or a bullet.
     const isInClause = () => Boolean(editor.state.selection.$from.parent.attrs.thalwegNumber);
     // At the selection, a table would replace words or divide a clause.
-    const addTable: Command = (chain) => chain.setTextSelection(editor.state.selection.$to.end()).insertTable({ rows: 3, cols: 3 });
-    return h("div", { id: "toolbar" },
-        group("Formats", FORMATS.map(([label, command, format]) => button(label, command, () => format !== "bulletList" || !isInClause(), format))),
+    const addTable: Command = (chain) =>
+        chain.setTextSelection(editor.state.selection.$to.end()).insertTable({ rows: 3, cols: 3 });
+    return h(
+        "div",
+        { id: "toolbar" },
+        group(
+            "Formats",
+            FORMATS.map(([label, command, format]) =>
+                button(label, command, () => format !== "bulletList" || !isInClause(), format),
+            ),
+        ),
         clauseControls(editor),
-        group("Tables", [button("Add table", addTable, () => !isInTable()),
-            ...IN_TABLE.map(([label, command]) => button(label, command, isInTable))]));
+        group("Tables", [
+            button("Add table", addTable, () => !isInTable()),
+            ...IN_TABLE.map(([label, command]) => button(label, command, isInTable)),
+        ]),
+    );
 }

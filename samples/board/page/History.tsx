@@ -11,15 +11,26 @@ const describe = ({ part }: StoredChange) => (part === "limits" ? "changed a lim
 export function HistoryDialog({ doc, onClose }: { doc: BoardDocument; onClose: () => void }) {
     const client = useClient();
     const [point, setPoint] = useState<number>();
-    return <Dialog label="History" wide onClose={onClose}>
-        <h2>History</h2>
-        <div className="history">
-            {/* A restore leaves the comments and limits as they are. */}
-            <thalweg-history client={client} container={doc} parts={["board"]} describe={describe}
-                onthalweg-preview={({ detail }) => setPoint(detail.sequenceNumber)} />
-            {point === undefined ? <small>Select a version to see its board.</small> : <Preview key={point} {...{ doc, point }} />}
-        </div>
-    </Dialog>;
+    return (
+        <Dialog label="History" wide onClose={onClose}>
+            <h2>History</h2>
+            <div className="history">
+                {/* A restore leaves the comments and limits as they are. */}
+                <thalweg-history
+                    client={client}
+                    container={doc}
+                    parts={["board"]}
+                    describe={describe}
+                    onthalweg-preview={({ detail }) => setPoint(detail.sequenceNumber)}
+                />
+                {point === undefined ? (
+                    <small>Select a version to see its board.</small>
+                ) : (
+                    <Preview key={point} {...{ doc, point }} />
+                )}
+            </div>
+        </Dialog>
+    );
 }
 
 function Preview({ doc, point }: { doc: BoardDocument; point: number }) {
@@ -28,10 +39,20 @@ function Preview({ doc, point }: { doc: BoardDocument; point: number }) {
     const [failed, setFailed] = useState(false);
     useEffect(() => void readAt(client, doc.id!, point).then(setColumns, () => setFailed(true)), [client, doc, point]);
     if (failed) return <p role="alert">This version cannot be loaded.</p>;
-    return <section className="preview" aria-label="Preview">{columns?.map(({ id, title, cards }) => <div key={id}>
-        <b>{title}</b>
-        {cards.map((card) => <p key={card.id}>{card.title} <small>{card.text}</small></p>)}
-    </div>)}</section>;
+    return (
+        <section className="preview" aria-label="Preview">
+            {columns?.map(({ id, title, cards }) => (
+                <div key={id}>
+                    <b>{title}</b>
+                    {cards.map((card) => (
+                        <p key={card.id}>
+                            {card.title} <small>{card.text}</small>
+                        </p>
+                    ))}
+                </div>
+            ))}
+        </section>
+    );
 }
 
 /** Returns the titles and descriptions that a board had. */

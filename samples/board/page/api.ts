@@ -1,6 +1,13 @@
 export type Role = "OWNER" | "EDITOR" | "REVIEWER" | "COMMENTER" | "VIEWER";
-export interface BoardInfo { id: string; title: string; role: Role }
-export interface User { name: string; boards: BoardInfo[] }
+export interface BoardInfo {
+    id: string;
+    title: string;
+    role: Role;
+}
+export interface User {
+    name: string;
+    boards: BoardInfo[];
+}
 
 /** Calls the backend. Throws its message if it refuses. */
 export async function api<T>(method: string, path: string, body?: object): Promise<T> {
@@ -14,7 +21,9 @@ export async function api<T>(method: string, path: string, body?: object): Promi
     }).catch(() => Promise.reject(new Error("This needs a connection to the server.")));
     const answer = await response.json().catch(() => undefined);
     if (response.ok) return answer;
-    throw Object.assign(new Error(answer?.detail ?? `The server responded with ${response.status}.`), { status: response.status });
+    throw Object.assign(new Error(answer?.detail ?? `The server responded with ${response.status}.`), {
+        status: response.status,
+    });
 }
 
 /** Returns the last known user, so that the page opens without waiting for the server. */

@@ -34,6 +34,9 @@ export function descriptionOf(document: Pick<BoardDocument, "resolve">, card: Ca
     const found = document.resolve(card.description);
     if (found.kind !== "structure" || !(found.object instanceof SharedString)) return "";
     const contents = found.object.collaborative().contents();
-    return baseOf(contents).map((edit) => ("insert" in edit ? edit.insert : ""))
-        .join("").replaceAll("\ufffc", "\n").trim();
+    return baseOf(contents)
+        .map((edit) => ("insert" in edit ? edit.insert : ""))
+        .join("")
+        .replaceAll("\ufffc", "\n")
+        .trim();
 }

@@ -26,19 +26,28 @@ function App({ first }: { first: User }) {
     const refresh = () => loadUser().then((now) => (now?.name === first.name ? setUser(now) : location.reload()));
     useEffect(() => void refresh(), [boardId]);
     const board = user.boards.find(({ id }) => id === boardId);
-    if (!board) return boardId ? <Notice>This board is not shared with you.</Notice> : <Home user={user} refresh={refresh} />;
-    return <ErrorBoundary key={board.id}>
-        <Suspense fallback={<p className="narrow">Opening {board.title}…</p>}>
-            <BoardPage user={user} info={board} cardId={cardId} refresh={refresh} />
-        </Suspense>
-    </ErrorBoundary>;
+    if (!board)
+        return boardId ? <Notice>This board is not shared with you.</Notice> : <Home user={user} refresh={refresh} />;
+    return (
+        <ErrorBoundary key={board.id}>
+            <Suspense fallback={<p className="narrow">Opening {board.title}…</p>}>
+                <BoardPage user={user} info={board} cardId={cardId} refresh={refresh} />
+            </Suspense>
+        </ErrorBoundary>
+    );
 }
 
 void navigator.serviceWorker?.register("/worker.js").catch(console.warn);
-const user = knownUser() ?? await loadUser();
-const options = user && await backendOptions().catch(() => null);
+const user = knownUser() ?? (await loadUser());
+const options = user && (await backendOptions().catch(() => null));
 createRoot(document.getElementById("app")!).render(
     <StrictMode>
-        {options ? <ThalwegProvider client={new ThalwegClient(options)}><App first={user} /></ThalwegProvider> : <Login />}
+        {options ? (
+            <ThalwegProvider client={new ThalwegClient(options)}>
+                <App first={user} />
+            </ThalwegProvider>
+        ) : (
+            <Login />
+        )}
     </StrictMode>,
 );

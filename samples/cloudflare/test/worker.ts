@@ -2,7 +2,10 @@
 // Cloudflare bills. All objects of the local runtime share this module.
 import { createService } from "thalweg/cloudflare";
 
-const service = createService((env) => ({ documents: env.DOCUMENTS, tenants: { tinylicious: ["old key", env.TENANT_KEY] } }));
+const service = createService((env) => ({
+    documents: env.DOCUMENTS,
+    tenants: { tinylicious: ["old key", env.TENANT_KEY] },
+}));
 const counts = { rowsRead: 0, rowsWritten: 0, messages: 0, alarms: 0, starts: 0 };
 
 export class Document extends service.Document {

@@ -33,10 +33,14 @@ function play(room: string, id: string, phase: number): void {
         sentAt.set(`${x},${y}`, performance.now());
         counts.moves++;
     };
-    socket.on("open", () => socket.send(JSON.stringify({
-        type: "join",
-        token: tokenProvider.fetchToken({ tenantId: "tinylicious", documentId: room, refresh: false }),
-    })));
+    socket.on("open", () =>
+        socket.send(
+            JSON.stringify({
+                type: "join",
+                token: tokenProvider.fetchToken({ tenantId: "tinylicious", documentId: room, refresh: false }),
+            }),
+        ),
+    );
     socket.once("message", async () => {
         for (let due = performance.now() + phase * TICK_MILLIS; ; due += TICK_MILLIS) {
             await sleep(due - performance.now());
@@ -44,7 +48,7 @@ function play(room: string, id: string, phase: number): void {
         }
     });
     socket.on("message", (data: Buffer) => {
-        if (!data.includes("\"enemies\"")) return;
+        if (!data.includes('"enemies"')) return;
         const entries: Record<string, { value: { value: World } }> = JSON.parse(data.toString()).entries.world;
         const me = Object.values(entries)[0]?.value.value.players.find((player) => player.id === id);
         if (me === undefined) return;
@@ -73,8 +77,11 @@ for (const room of names) {
     await session.close();
 }
 for (const room of names) {
-    const response = await fetch(`${url}/start`,
-        { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ room }) });
+    const response = await fetch(`${url}/start`, {
+        method: "POST",
+        headers: { "content-type": "application/json" },
+        body: JSON.stringify({ room }),
+    });
     if (!response.ok) throw new Error(`${room} did not start: ${await response.text()}`);
     ids.forEach((id, player) => play(room, id, player / ROOM_SIZE));
     // Players arrive during the first half of the warm-up.

@@ -1,6 +1,11 @@
 import type { Point } from "../room.js";
 
-const KEYS = { left: ["ArrowLeft", "KeyA"], right: ["ArrowRight", "KeyD"], up: ["ArrowUp", "KeyW"], down: ["ArrowDown", "KeyS"] };
+const KEYS = {
+    left: ["ArrowLeft", "KeyA"],
+    right: ["ArrowRight", "KeyD"],
+    up: ["ArrowUp", "KeyW"],
+    down: ["ArrowDown", "KeyS"],
+};
 /** The length of a drag for full speed, in pixels. */
 const FULL_DRAG = 30;
 
@@ -11,7 +16,11 @@ export function controls(surface: HTMLElement): () => Point {
 
     addEventListener("keydown", (event) => {
         const shortcut = event.ctrlKey || event.metaKey || event.altKey;
-        if (!shortcut && !(event.target instanceof HTMLInputElement) && Object.values(KEYS).flat().includes(event.code)) {
+        if (
+            !shortcut &&
+            !(event.target instanceof HTMLInputElement) &&
+            Object.values(KEYS).flat().includes(event.code)
+        ) {
             pressed.add(event.code);
             event.preventDefault();
         }

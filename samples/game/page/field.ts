@@ -19,7 +19,9 @@ export class Field {
 
     constructor(canvas: HTMLCanvasElement) {
         this.#pen = canvas.getContext("2d")!;
-        new ResizeObserver(() => (canvas.width = canvas.height = canvas.clientWidth * devicePixelRatio)).observe(canvas);
+        new ResizeObserver(() => (canvas.width = canvas.height = canvas.clientWidth * devicePixelRatio)).observe(
+            canvas,
+        );
     }
 
     update(world: World): void {
@@ -30,7 +32,8 @@ export class Field {
             if (player.shot) this.#effects.push({ at: player.shot, from: player, color: colorOf(player), time });
         }
         for (const enemy of this.#previous?.enemies ?? []) {
-            if (!world.enemies.some(({ id }) => id === enemy.id)) this.#effects.push({ at: enemy, color: "#ffb199", time });
+            if (!world.enemies.some(({ id }) => id === enemy.id))
+                this.#effects.push({ at: enemy, color: "#ffb199", time });
         }
     }
 

@@ -37,17 +37,21 @@ function isPlaying(player: string): boolean {
 }
 
 function showScores(): void {
-    const rows = players.entries().map(([player, { score }]) => ({ player, score: typeof score === "number" ? score : 0 }));
+    const rows = players
+        .entries()
+        .map(([player, { score }]) => ({ player, score: typeof score === "number" ? score : 0 }));
     const shown = rows.sort((a, b) => b.score - a.score).filter(({ player }, rank) => rank < 5 || isPlaying(player));
-    document.querySelector("ol")!.replaceChildren(...shown.map(({ player, score }) => {
-        const item = document.createElement("li");
-        item.style.setProperty("--color", colorOf(world?.players.find((each) => each.id === player)));
-        item.classList.toggle("own", player === id);
-        item.classList.toggle("absent", !isPlaying(player));
-        item.appendChild(document.createElement("bdi")).textContent = nameOf(player);
-        item.appendChild(document.createElement("b")).textContent = String(score);
-        return item;
-    }));
+    document.querySelector("ol")!.replaceChildren(
+        ...shown.map(({ player, score }) => {
+            const item = document.createElement("li");
+            item.style.setProperty("--color", colorOf(world?.players.find((each) => each.id === player)));
+            item.classList.toggle("own", player === id);
+            item.classList.toggle("absent", !isPlaying(player));
+            item.appendChild(document.createElement("bdi")).textContent = nameOf(player);
+            item.appendChild(document.createElement("b")).textContent = String(score);
+            return item;
+        }),
+    );
 }
 
 tables.on("changed", showScores);
@@ -65,12 +69,21 @@ nameInput.addEventListener("change", () => {
 
 function showStatus(): void {
     const me = world?.players.find((player) => player.id === id);
-    const [text, notice] = session.state !== "online" ? ["Connecting…", "Connecting…"]
-        : world === undefined ? ["Starting…", ""]
-        : [`Wave ${Math.max(world.wave, 1)} · ${world.players.length} playing`,
-            me === undefined ? "Waiting for a free place"
-            : world.pause > 0 ? `${me.down && world.wave === 0 ? "All down! " : ""}Wave ${world.wave + 1} in ${Math.ceil(world.pause * TICK_MILLIS / 1000)}`
-            : me.down ? "You are down. Get to a teammate!" : ""];
+    const [text, notice] =
+        session.state !== "online"
+            ? ["Connecting…", "Connecting…"]
+            : world === undefined
+              ? ["Starting…", ""]
+              : [
+                    `Wave ${Math.max(world.wave, 1)} · ${world.players.length} playing`,
+                    me === undefined
+                        ? "Waiting for a free place"
+                        : world.pause > 0
+                          ? `${me.down && world.wave === 0 ? "All down! " : ""}Wave ${world.wave + 1} in ${Math.ceil((world.pause * TICK_MILLIS) / 1000)}`
+                          : me.down
+                            ? "You are down. Get to a teammate!"
+                            : "",
+                ];
     // Screen readers announce every assignment.
     if (status.textContent !== text) status.textContent = text;
     if (banner.textContent !== notice) banner.textContent = notice;
@@ -99,8 +112,11 @@ setInterval(() => {
 /** The loop ends when its room is empty, and with its host. Any player restarts it. */
 function startLoop(): void {
     if (session.state === "online" && Object.keys(session.presence("world")).length === 0) {
-        fetch("/start", { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify({ room }) })
-            .catch(showStatus);
+        fetch("/start", {
+            method: "POST",
+            headers: { "content-type": "application/json" },
+            body: JSON.stringify({ room }),
+        }).catch(showStatus);
     }
 }
 startLoop();
@@ -110,7 +126,8 @@ let drawnAt = performance.now();
 requestAnimationFrame(function frame() {
     const now = performance.now();
     // Slightly below the limit, because positions are rounded.
-    const step = session.state === "online" && isPlaying(id) ? 0.95 * SPEED * Math.min(now - drawnAt, 200) / TICK_MILLIS : 0;
+    const step =
+        session.state === "online" && isPlaying(id) ? (0.95 * SPEED * Math.min(now - drawnAt, 200)) / TICK_MILLIS : 0;
     const { x, y } = direction();
     own.x = Math.min(Math.max(own.x + x * step, 24), SIZE - 24);
     own.y = Math.min(Math.max(own.y + y * step, 24), SIZE - 24);

@@ -35,7 +35,9 @@ export class Loop {
         const started = !this.#running;
         if (started) {
             this.#running = true;
-            void this.#play(room).catch(console.error).finally(() => (this.#running = false));
+            void this.#play(room)
+                .catch(console.error)
+                .finally(() => (this.#running = false));
         }
         return Response.json({ started });
     }

@@ -12,7 +12,10 @@ export interface Selections {
  * Returns what a binding needs of a session. The panels have none, because they connect their replicas themselves.
  * `changed` tells the binding that the selections of others have changed.
  */
-export function presenceOf({ send, others }: Selections): { session: NonNullable<CollaborationOptions["session"]>; changed(): void } {
+export function presenceOf({ send, others }: Selections): {
+    session: NonNullable<CollaborationOptions["session"]>;
+    changed(): void;
+} {
     const listeners = new Set<(event: never) => void>();
     let namespace = "";
     return {

@@ -10,24 +10,42 @@ const CONTENT = `<h2>River survey</h2>
 <ul><li>Waders</li><li>Measuring staff</li></ul>`;
 
 /** Creates editors A and B in two panes. They show each other's selection while they are linked. */
-function open(panes: [Element, Element], texts: [CollaborativeText, CollaborativeText]): { setLinked(linked: boolean): void } {
+function open(
+    panes: [Element, Element],
+    texts: [CollaborativeText, CollaborativeText],
+): { setLinked(linked: boolean): void } {
     setInitialContent({ collaborative: () => texts[0] }, CONTENT, [starterKit]);
     const selections: JsonValue[] = [null, null];
     let linked = true;
-    const presences = panes.map((_, side) => presenceOf({
-        send(selection) {
-            selections[side] = selection ?? null;
-            presences[1 - side].changed();
-        },
-        others: (): Record<string, JsonValue> => (linked ? { other: selections[1 - side] } : {}),
-    }));
+    const presences = panes.map((_, side) =>
+        presenceOf({
+            send(selection) {
+                selections[side] = selection ?? null;
+                presences[1 - side].changed();
+            },
+            others: (): Record<string, JsonValue> => (linked ? { other: selections[1 - side] } : {}),
+        }),
+    );
     panes.forEach((pane, side) => {
         const name = "AB"[side];
-        addButtons(pane.querySelector(".tools")!, new Editor({
-            element: pane.querySelector(".live"),
-            extensions: [starterKit, Collaboration.configure({ text: texts[side], session: presences[side].session, user: { name } })],
-            editorProps: { attributes: { role: "textbox", "aria-label": `Rich text of editor ${name}`, "aria-multiline": "true", spellcheck: "false" } },
-        }));
+        addButtons(
+            pane.querySelector(".tools")!,
+            new Editor({
+                element: pane.querySelector(".live"),
+                extensions: [
+                    starterKit,
+                    Collaboration.configure({ text: texts[side], session: presences[side].session, user: { name } }),
+                ],
+                editorProps: {
+                    attributes: {
+                        role: "textbox",
+                        "aria-label": `Rich text of editor ${name}`,
+                        "aria-multiline": "true",
+                        spellcheck: "false",
+                    },
+                },
+            }),
+        );
     });
     return {
         setLinked(value) {

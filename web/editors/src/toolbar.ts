@@ -24,8 +24,10 @@ export function addButtons(tools: Element, editor: Editor, count = BUTTONS.lengt
         // The editor keeps the focus and its selection.
         button.onmousedown = (event) => event.preventDefault();
         button.onclick = () => command(editor.chain().focus()).run();
-        const update = () => (active ? (button.ariaPressed = String(editor.isActive(active)))
-            : (button.ariaDisabled = String(!command(editor.can().chain()).run())));
+        const update = () =>
+            active
+                ? (button.ariaPressed = String(editor.isActive(active)))
+                : (button.ariaDisabled = String(!command(editor.can().chain()).run()));
         editor.on("transaction", () => queueMicrotask(update));
         update();
     }

@@ -31,11 +31,13 @@ export class Activity extends Timeline {
     }
 
     override entries(): Entry[] {
-        return this.#periods.map((edits) => {
-            const from = edits[0]!.sequenceNumber - 1;
-            const users = new Map(edits.map(({ user }) => [user.id, user] as const).reverse());
-            return { ...edits.at(-1)!, key: `after ${from}`, from, users: [...users.values()], names: [] };
-        }).reverse();
+        return this.#periods
+            .map((edits) => {
+                const from = edits[0]!.sequenceNumber - 1;
+                const users = new Map(edits.map(({ user }) => [user.id, user] as const).reverse());
+                return { ...edits.at(-1)!, key: `after ${from}`, from, users: [...users.values()], names: [] };
+            })
+            .reverse();
     }
 
     override editsOf({ from }: Entry): readonly StoredEdit[] | undefined {
@@ -43,7 +45,10 @@ export class Activity extends Timeline {
     }
 
     override async refresh(): Promise<void> {
-        const { periods: [latest], oldest } = await this.client.history(this.id, { limit: 1 });
+        const {
+            periods: [latest],
+            oldest,
+        } = await this.client.history(this.id, { limit: 1 });
         const to = latest?.sequenceNumber ?? oldest;
         if (!this.#isLoaded || oldest !== this.#oldest) {
             // Erased changes must not stay on the screen.
@@ -70,11 +75,19 @@ export class Activity extends Timeline {
 
     async #load(from: number, to: number): Promise<void> {
         // The anchors of comments have no description, so their rows would be empty.
-        const found = (await this.client.changes(this.id, from, to, { node: this.node })).filter(({ changes }) => changes.some(({ kind }) => kind !== "interval"));
+        const found = (await this.client.changes(this.id, from, to, { node: this.node })).filter(({ changes }) =>
+            changes.some(({ kind }) => kind !== "interval"),
+        );
         if (found.length > 0) {
-            const edits = [...this.#periods.flat(), ...found].sort((one, other) => one.sequenceNumber - other.sequenceNumber);
+            const edits = [...this.#periods.flat(), ...found].sort(
+                (one, other) => one.sequenceNumber - other.sequenceNumber,
+            );
             this.#periods = [];
-            edits.forEach((edit, i) => (i > 0 && +edit.time - +edits[i - 1]!.time < PAUSE_MILLIS ? this.#periods.at(-1)!.push(edit) : this.#periods.push([edit])));
+            edits.forEach((edit, i) =>
+                i > 0 && +edit.time - +edits[i - 1]!.time < PAUSE_MILLIS
+                    ? this.#periods.at(-1)!.push(edit)
+                    : this.#periods.push([edit]),
+            );
         }
     }
 }

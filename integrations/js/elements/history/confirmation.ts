@@ -24,22 +24,49 @@ export interface Target {
 }
 
 /** Returns one item for each field, row and text that will change. */
-function itemsOf({ changes }: RestorePreview, names: Names, describe: Host["element"]["describe"]): (Element | false)[] {
+function itemsOf(
+    { changes }: RestorePreview,
+    names: Names,
+    describe: Host["element"]["describe"],
+): (Element | false)[] {
     const differences = new Differences();
     // A comparison leaves out comments and the empty rows of a matrix.
-    const others = changes.filter((each) => each.position !== undefined && !isText(each) || bodyOf(each.after ?? each.before) !== undefined);
-    differences.add({ changes: changes.concat(others.map(({ part }) => ({ part, path: [], kind: "other" }))) } as unknown as StoredEdit);
+    const others = changes.filter(
+        (each) => (each.position !== undefined && !isText(each)) || bodyOf(each.after ?? each.before) !== undefined,
+    );
+    differences.add({
+        changes: changes.concat(others.map(({ part }) => ({ part, path: [], kind: "other" }))),
+    } as unknown as StoredEdit);
     names.addRows(changes);
-    return differences.list().filter(({ change }) => describe?.(change.stored) !== "").map((difference) => itemOf(difference, names,
-        ({ change }) => passagesOf(changes.filter((each) => each.structure === change.structure && isText(each)), names)));
+    return differences
+        .list()
+        .filter(({ change }) => describe?.(change.stored) !== "")
+        .map((difference) =>
+            itemOf(difference, names, ({ change }) =>
+                passagesOf(
+                    changes.filter((each) => each.structure === change.structure && isText(each)),
+                    names,
+                ),
+            ),
+        );
 }
 
-async function authorsOf({ changes }: RestorePreview, { point }: Target, { timeline, element: { container, texts } }: Host): Promise<string> {
+async function authorsOf(
+    { changes }: RestorePreview,
+    { point }: Target,
+    { timeline, element: { container, texts } }: Host,
+): Promise<string> {
     const present = Math.max(timeline.current, container?.sequenceNumber ?? 0);
-    const edits = changes.length === 0 ? [] : await timeline.client.changes(timeline.id, Math.max(point, present - SEARCHED_OPERATIONS), present)
-        // The preview is useful without them.
-        .catch((error: unknown) => console.warn("Thalweg:", error));
-    const authors = overwrittenBy(changes, edits ?? []).map((user) => nameOf(user, texts)).join(", ");
+    const edits =
+        changes.length === 0
+            ? []
+            : await timeline.client
+                  .changes(timeline.id, Math.max(point, present - SEARCHED_OPERATIONS), present)
+                  // The preview is useful without them.
+                  .catch((error: unknown) => console.warn("Thalweg:", error));
+    const authors = overwrittenBy(changes, edits ?? [])
+        .map((user) => nameOf(user, texts))
+        .join(", ");
     return authors && texts.historyAuthors(authors);
 }
 
@@ -51,8 +78,15 @@ export function confirmation(question: string, target: Target, host: Host, close
     const failure = h("div", "error", { role: "alert", dir: "auto" });
     const cancel = button(texts.cancel, close);
     const confirm = button(texts.historyConfirm, () => void run(shown ? restore : preview), "primary");
-    const card = h("div", "card", { "role": "group", "aria-label": question },
-        h("div", "", { dir: "auto" }, question), note, failure, h("div", "actions", {}, cancel, confirm));
+    const card = h(
+        "div",
+        "card",
+        { "role": "group", "aria-label": question },
+        h("div", "", { dir: "auto" }, question),
+        note,
+        failure,
+        h("div", "actions", {}, cancel, confirm),
+    );
     /* What the user has seen. */
     let shown: RestorePreview | undefined;
 
@@ -62,9 +96,14 @@ export function confirmation(question: string, target: Target, host: Host, close
         setText(note, texts.loading);
         const result = await host.preview(target).finally(() => setText(note, ""));
         const names = host.names();
-        const remarks = target.edits ? laterWorkOf(result as RevertPreview, names) : [await authorsOf(result, target, host)];
+        const remarks = target.edits
+            ? laterWorkOf(result as RevertPreview, names)
+            : [await authorsOf(result, target, host)];
         shown = result;
-        setChildren(list, [...itemsOf(result, names, describe), ...remarks.map((each) => !!each && h("div", "muted", { dir: "auto" }, each))]);
+        setChildren(list, [
+            ...itemsOf(result, names, describe),
+            ...remarks.map((each) => !!each && h("div", "muted", { dir: "auto" }, each)),
+        ]);
         setText(note, forecastOf(result, names));
         note.before(list.hasChildNodes() ? list : "");
     }
@@ -84,7 +123,12 @@ export function confirmation(question: string, target: Target, host: Host, close
         if (!confirm.hasAttribute("aria-disabled")) {
             setAttributes(confirm, { "aria-disabled": "true" });
             setText(failure, "");
-            await action().catch((error: ThalwegError) => setText(failure, `${error.field ? `${host.names().named(error.field, shown?.changes)}: ` : ""}${host.explain(error)}`));
+            await action().catch((error: ThalwegError) =>
+                setText(
+                    failure,
+                    `${error.field ? `${host.names().named(error.field, shown?.changes)}: ` : ""}${host.explain(error)}`,
+                ),
+            );
             setAttributes(confirm, { "aria-disabled": false });
         }
     }

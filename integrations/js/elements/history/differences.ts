@@ -40,7 +40,10 @@ class Place {
     readonly origin: Place | undefined;
 
     /** @param index is given for an element of the earlier version */
-    constructor(public parent: Place | undefined, readonly index?: number) {
+    constructor(
+        public parent: Place | undefined,
+        readonly index?: number,
+    ) {
         this.origin = parent;
     }
 
@@ -73,19 +76,26 @@ class Place {
         if (!exists || kind) {
             return exists && kind ? [{ kind, change }] : [];
         }
-        const indexes = this.elements.flatMap(({ origin: list, index }) => (list === this ? index ?? [] : []));
+        const indexes = this.elements.flatMap(({ origin: list, index }) => (list === this ? (index ?? []) : []));
         if (indexes.some((index, i) => index < indexes[i - 1]!)) {
             return [{ kind: "order", change }];
         }
-        const isEqual = !value || same(value.before, value.after) || isEmpty(value.before) && isEmpty(value.after)
-            || typeof value.before !== typeof value.after && isSameNumber(value.before, value.after);
+        const isEqual =
+            !value ||
+            same(value.before, value.after) ||
+            (isEmpty(value.before) && isEmpty(value.after)) ||
+            (typeof value.before !== typeof value.after && isSameNumber(value.before, value.after));
         // The difference of a new element has its title.
-        return isEqual || parent!.change && !parent!.origin && titleOf(parent!.#valueIn("after")) === value.after ? [] : [{ kind: "value", change, ...value }];
+        return isEqual || (parent!.change && !parent!.origin && titleOf(parent!.#valueIn("after")) === value.after)
+            ? []
+            : [{ kind: "value", change, ...value }];
     }
 
     /* Returns its value in one of the versions, with the values of its fields. */
     #valueIn(version: "before" | "after"): unknown {
-        return this.value ? this.value[version] : Object.fromEntries([...this.fields].map(([key, { value }]) => [key, value?.[version]]));
+        return this.value
+            ? this.value[version]
+            : Object.fromEntries([...this.fields].map(([key, { value }]) => [key, value?.[version]]));
     }
 }
 
@@ -96,7 +106,10 @@ class Root extends Place {
 }
 
 function identifierOf(value: unknown, { identifiers }: StoredChange): unknown {
-    return isObject(value) ? Object.values(value).find((each) => each !== undefined && each === identifiers?.at(-1)) ?? memberOf(value, "id") : undefined;
+    return isObject(value)
+        ? (Object.values(value).find((each) => each !== undefined && each === identifiers?.at(-1)) ??
+              memberOf(value, "id"))
+        : undefined;
 }
 
 export class Differences {
@@ -112,7 +125,14 @@ export class Differences {
             const change = { ...stored, stored };
             const { part, path, kind, position, before, after } = change;
             const isComment = bodyOf(after ?? before) !== undefined || isResolution(after ?? before);
-            if (!part || kind === "schema" || kind === "interval" || isComment || change.listsContent && !isText(change) || isObject(after) && isRepeated(change)) {
+            if (
+                !part ||
+                kind === "schema" ||
+                kind === "interval" ||
+                isComment ||
+                (change.listsContent && !isText(change)) ||
+                (isObject(after) && isRepeated(change))
+            ) {
                 continue;
             }
             const keys = [`/${part}`, ...path];
@@ -124,9 +144,15 @@ export class Differences {
                 this.#touch(parent.at(key), change).kind ??= path.length === 0 ? "other" : undefined;
             } else if (position !== undefined) {
                 // The cells of removed rows and columns are changes of their own.
-                for (const line of key === "rows" ? [parent] : parent.elements.filter(({ elements }) => elements.length > position)) {
+                for (const line of key === "rows"
+                    ? [parent]
+                    : parent.elements.filter(({ elements }) => elements.length > position)) {
                     line.fill(position);
-                    line.elements.splice(position, Number(before ?? 0), ...Array.from({ length: Number(after ?? 0) }, () => new Place(line)));
+                    line.elements.splice(
+                        position,
+                        Number(before ?? 0),
+                        ...Array.from({ length: Number(after ?? 0) }, () => new Place(line)),
+                    );
                 }
             } else if (isElement(change) && !parent.keyed && key.length <= MAX_INDEX_DIGITS) {
                 this.#splice(parent, change, before, after);
@@ -142,10 +168,16 @@ export class Differences {
         const all = [...this.#touched].flatMap((place) => place.differences());
         // A restore brings back a row of a matrix as a new one with the same values.
         const keyOf = (change: Change, ...values: unknown[]) => JSON.stringify([change.part, change.path, values]);
-        const opposites = new Set(all.flatMap(({ kind, change, before, after }) => (kind === "value" ? keyOf(change, after, before) : [])));
+        const opposites = new Set(
+            all.flatMap(({ kind, change, before, after }) => (kind === "value" ? keyOf(change, after, before) : [])),
+        );
         const { compare } = new Intl.Collator("en", { numeric: true });
         const rankOf = ({ kind, change }: Difference) => [Number(kind === "text"), change.part, change.path].join();
-        return all.filter(({ kind, change, before, after }) => kind !== "value" || !isIndex(change.path.at(-1)) || !opposites.has(keyOf(change, before, after)))
+        return all
+            .filter(
+                ({ kind, change, before, after }) =>
+                    kind !== "value" || !isIndex(change.path.at(-1)) || !opposites.has(keyOf(change, before, after)),
+            )
             .sort((one, other) => compare(rankOf(one), rankOf(other)));
     }
 
@@ -156,12 +188,13 @@ export class Differences {
 
     #set(place: Place, change: Change, before: unknown, after: unknown): void {
         const below = (key: string | number) => ({ ...change, path: [...change.path, String(key)] });
-        const both = (test: (value: unknown) => boolean) => [before, after].some(test) && [before, after].every((each) => test(each) || isEmpty(each));
+        const both = (test: (value: unknown) => boolean) =>
+            [before, after].some(test) && [before, after].every((each) => test(each) || isEmpty(each));
         if (both(Array.isArray)) {
             [before || []].flat().forEach((value) => this.#splice(place, below(0), value, undefined));
             [after || []].flat().forEach((value, i) => this.#splice(place, below(i), undefined, value));
         } else if (both(isObject)) {
-            for (const key of Object.keys({ ...before as object, ...after as object })) {
+            for (const key of Object.keys({ ...(before as object), ...(after as object) })) {
                 this.#set(place.at(key), below(key), memberOf(before, key), memberOf(after, key));
             }
         } else {
@@ -174,10 +207,14 @@ export class Differences {
         const { part, path } = change;
         const index = Number(path.at(-1));
         const id = identifierOf(after ?? before, change);
-        const [all, key] = id === undefined ? [list.removed, JSON.stringify(after ?? before)] : [this.#removed, JSON.stringify([part, id])];
+        const [all, key] =
+            id === undefined
+                ? [list.removed, JSON.stringify(after ?? before)]
+                : [this.#removed, JSON.stringify([part, id])];
         const removed = getOrAdd(all, key, () => []);
         list.fill(after === undefined ? index + 1 : index);
-        const element = after === undefined ? list.elements.splice(index, 1)[0]! : removed.shift() ?? new Place(undefined);
+        const element =
+            after === undefined ? list.elements.splice(index, 1)[0]! : (removed.shift() ?? new Place(undefined));
         if (after === undefined) {
             removed.push(element);
         } else {

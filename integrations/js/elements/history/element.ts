@@ -23,7 +23,8 @@ const DAY = 86_400_000;
 
 function dayOf(time: Date, language: string): string {
     const days = Math.round((new Date(time).setHours(0, 0, 0, 0) - new Date().setHours(0, 0, 0, 0)) / DAY);
-    return days === 0 || days === -1 ? inWords(new Intl.RelativeTimeFormat(language, { numeric: "auto" }).format(days, "day"))
+    return days === 0 || days === -1
+        ? inWords(new Intl.RelativeTimeFormat(language, { numeric: "auto" }).format(days, "day"))
         : time.toLocaleDateString(language, { dateStyle: "full" });
 }
 
@@ -84,7 +85,11 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
 
     protected subscribe(): Unsubscribe | undefined {
         const { client, container, ownerDocument: page } = this;
-        if (client !== this.#host?.timeline.client || container !== this.#host?.container || this.node !== this.#host?.timeline.node) {
+        if (
+            client !== this.#host?.timeline.client ||
+            container !== this.#host?.container ||
+            this.node !== this.#host?.timeline.node
+        ) {
             this.#start();
         }
         if (!container) {
@@ -95,7 +100,10 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             this.#outdatedSince ??= Date.now();
             clearTimeout(this.#timer);
             // Browsers cut a delay to 32 bits, which can turn a negative one into weeks.
-            this.#timer = setTimeout(resume, Math.max(0, Math.min(PAUSE_MILLIS, this.#outdatedSince + MAX_DELAY_MILLIS - Date.now())));
+            this.#timer = setTimeout(
+                resume,
+                Math.max(0, Math.min(PAUSE_MILLIS, this.#outdatedSince + MAX_DELAY_MILLIS - Date.now())),
+            );
         };
         // An element has no width in a closed dialog or a hidden tab. In closed details, it may keep its width.
         const look = () => {
@@ -116,8 +124,10 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             }
         };
         const observer = new ResizeObserver(look);
-        const approach = new IntersectionObserver((entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#approach(),
-            { rootMargin: APPROACH_MARGIN });
+        const approach = new IntersectionObserver(
+            (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#approach(),
+            { rootMargin: APPROACH_MARGIN },
+        );
         const listening = new AbortController();
         this.#visible = false;
         observer.observe(this);
@@ -127,8 +137,11 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         page.addEventListener("visibilitychange", resume, { signal: listening.signal });
         return all(
             ...(["changed", "saved", "connected"] as const).map((event) => container.on(event, edited)),
-            container.on("connected", () => this.querySelectorAll<HTMLElement>(".thalweg-error")
-                .forEach((error) => error.textContent === this.texts.reasonOffline && setText(error, ""))),
+            container.on("connected", () =>
+                this.querySelectorAll<HTMLElement>(".thalweg-error").forEach(
+                    (error) => error.textContent === this.texts.reasonOffline && setText(error, ""),
+                ),
+            ),
             container.on("attached", () => this.#start()),
             container.on("connectionStateChanged", this.update),
             container.onReadOnlyChanged(this.update),
@@ -155,36 +168,65 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         const timeline = host?.timeline;
         const entries = timeline?.entries(this.#onlyNamed.checked) ?? [];
         const names = container && this.#names(container);
-        this.#rows = new Map(entries.map((entry) => [entry.key, Object.assign(this.#rows.get(entry.key) ?? new Row(entry, host!), { entry })]));
+        this.#rows = new Map(
+            entries.map((entry) => [
+                entry.key,
+                Object.assign(this.#rows.get(entry.key) ?? new Row(entry, host!), { entry }),
+            ]),
+        );
         if (this.#open && this.#rows.get(this.#open.entry.key) !== this.#open) {
             this.#select();
         }
-        setChildren(this.#list, [...this.#rows.values()].flatMap((row, i) => {
-            const { time } = row.entry;
-            row.render(names!, row === this.#open);
-            return [time && time.toDateString() !== entries[i - 1]?.time?.toDateString() && h("li", "muted name", {}, dayOf(time, language)), row.element];
-        }));
+        setChildren(
+            this.#list,
+            [...this.#rows.values()].flatMap((row, i) => {
+                const { time } = row.entry;
+                row.render(names!, row === this.#open);
+                return [
+                    time &&
+                        time.toDateString() !== entries[i - 1]?.time?.toDateString() &&
+                        h("li", "muted name", {}, dayOf(time, language)),
+                    row.element,
+                ];
+            }),
+        );
         const loaded = timeline?.loaded === true;
         // Versions are those of the whole document.
         const hasVersions = loaded && !timeline.node;
         const failed = this.#failure !== undefined;
-        setAttributes(this.#name, { "aria-label": texts.historyName, "aria-description": texts.historyNameReaders, "placeholder": texts.historyName });
+        setAttributes(this.#name, {
+            "aria-label": texts.historyName,
+            "aria-description": texts.historyNameReaders,
+            "placeholder": texts.historyName,
+        });
         setText(this.#readers, texts.historyNameReaders);
         setText(this.#save, texts.historySave);
         setText(this.#filter.lastElementChild!, texts.historyOnlyNamed);
         setText(this.#retry, texts.historyRetry);
         setText(this.#earlier, texts.historyEarlier);
-        setText(this.#emptyText, this.#failure ?? (!loaded ? texts.loading : this.#onlyNamed.checked ? texts.historyNoVersions : texts.historyEmpty));
+        setText(
+            this.#emptyText,
+            this.#failure ??
+                (!loaded ? texts.loading : this.#onlyNamed.checked ? texts.historyNoVersions : texts.historyEmpty),
+        );
         setChildren(this.#empty, [entries.length === 0 && this.#emptyIcon, this.#emptyText, failed && this.#retry]);
         setText(this.#compare, texts.historyCompare);
-        setChildren(this.#tools, hasVersions ? [(this.#onlyNamed.checked || timeline.entries(true).length > 0) && this.#filter, timeline.current > 0 && this.#compare] : []);
+        setChildren(
+            this.#tools,
+            hasVersions
+                ? [
+                      (this.#onlyNamed.checked || timeline.entries(true).length > 0) && this.#filter,
+                      timeline.current > 0 && this.#compare,
+                  ]
+                : [],
+        );
         this.#comparison?.render(names!);
         setChildren(this, [
             hasVersions && this.#mayEdit() && this.#naming,
             this.#tools.hasChildNodes() && this.#tools,
             this.#result,
             this.#comparison?.element,
-            (failed || entries.length === 0 && (hasVersions || !timeline?.hasEarlier)) && this.#empty,
+            (failed || (entries.length === 0 && (hasVersions || !timeline?.hasEarlier))) && this.#empty,
             entries.length > 0 && this.#list,
             timeline?.hasEarlier && !this.#onlyNamed.checked && this.#earlier,
         ]);
@@ -197,28 +239,39 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     }
 
     #names(container: Container): Names {
-        const page = this.closest("thalweg-document") ?? this.getRootNode() as ParentNode;
+        const page = this.closest("thalweg-document") ?? (this.getRootNode() as ParentNode);
         return new Names(container, this.texts, this.language, page, this.#bindings);
     }
 
     #start(): void {
         const { client, container, node } = this;
         this.#onlyNamed.checked &&= !node;
-        this.#host = client && container?.id ? {
-            element: this,
-            container,
-            timeline: Object.assign(new (node === undefined ? Timeline : Activity)(client, container.id, this.update, node), { inSight: this.#approached }),
-            select: (row, point) => this.#select(row, point),
-            names: () => this.#names(container),
-            mayRestore: (part) => (part ? this.parts?.includes(part) !== false && this.#mayEdit([part]) : this.#mayEdit(this.parts)),
-            preview: async ({ point, edits }) => {
-                const { id } = await this.#synced();
-                return edits ? client.previewRevert(id, edits) : client.previewRestore(id, point, { parts: this.parts });
-            },
-            restore: (target, digest) => this.#restore(target, digest),
-            compare: (entry, origin) => this.#showComparison(entry, origin),
-            explain: (error) => failureOf(error, this.texts),
-        } : undefined;
+        this.#host =
+            client && container?.id
+                ? {
+                      element: this,
+                      container,
+                      timeline: Object.assign(
+                          new (node === undefined ? Timeline : Activity)(client, container.id, this.update, node),
+                          { inSight: this.#approached },
+                      ),
+                      select: (row, point) => this.#select(row, point),
+                      names: () => this.#names(container),
+                      mayRestore: (part) =>
+                          part
+                              ? this.parts?.includes(part) !== false && this.#mayEdit([part])
+                              : this.#mayEdit(this.parts),
+                      preview: async ({ point, edits }) => {
+                          const { id } = await this.#synced();
+                          return edits
+                              ? client.previewRevert(id, edits)
+                              : client.previewRestore(id, point, { parts: this.parts });
+                      },
+                      restore: (target, digest) => this.#restore(target, digest),
+                      compare: (entry, origin) => this.#showComparison(entry, origin),
+                      explain: (error) => failureOf(error, this.texts),
+                  }
+                : undefined;
         [this.#failure, this.#requests, this.#refreshWaits] = [undefined, Promise.resolve(), false];
         this.#rows.clear();
         this.#comparison = undefined;
@@ -256,11 +309,11 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     }
 
     #showComparison(entry: Entry, origin: HTMLElement): void {
-        const comparison = this.#comparison = new VersionComparison(entry, this.#host!, () => {
+        const comparison = (this.#comparison = new VersionComparison(entry, this.#host!, () => {
             (origin.isConnected ? origin : this.#compare).focus();
             this.#comparison = undefined;
             this.update();
-        });
+        }));
         this.update();
         queueMicrotask(() => comparison.focus());
     }
@@ -272,22 +325,33 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
 
     #request(load: (timeline: Timeline) => Promise<void>): Promise<void> {
         const host = this.#host;
-        return this.#requests = this.#requests.then(async () => {
+        return (this.#requests = this.#requests.then(async () => {
             const { texts } = this;
-            const failure = host && await load(host.timeline).then(() => undefined, (error: Partial<ThalwegError>) => {
-                const reason = failureOf(error, texts);
-                return [0, 401, 403].includes(error.status!) ? `${texts.historyFailed} ${reason}` : texts.historyFailed;
-            });
+            const failure =
+                host &&
+                (await load(host.timeline).then(
+                    () => undefined,
+                    (error: Partial<ThalwegError>) => {
+                        const reason = failureOf(error, texts);
+                        return [0, 401, 403].includes(error.status!)
+                            ? `${texts.historyFailed} ${reason}`
+                            : texts.historyFailed;
+                    },
+                ));
             if (host === this.#host) {
                 this.#failure = failure;
                 this.update();
             }
-        });
+        }));
     }
 
     #refresh(): void {
         // Offline edits are not in the history yet, and the next connection leads here again.
-        if (!this.#refreshWaits && this.#host && (!this.#host.timeline.loaded || this.#failure || this.container?.connectionState === "connected")) {
+        if (
+            !this.#refreshWaits &&
+            this.#host &&
+            (!this.#host.timeline.loaded || this.#failure || this.container?.connectionState === "connected")
+        ) {
             this.#refreshWaits = true;
             void this.#request((timeline) => {
                 [this.#refreshWaits, this.#outdatedSince] = [false, undefined];
@@ -341,7 +405,14 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     async #restore({ point, edits }: Target, digest?: string): Promise<void> {
         const host = this.#host!;
         await this.#write(async ({ client, id }) =>
-            resultOf(await (edits ? client.revert(id, edits, { digest }) : client.restore(id, point, { parts: this.parts, digest })), host.names(), !!edits));
+            resultOf(
+                await (edits
+                    ? client.revert(id, edits, { digest })
+                    : client.restore(id, point, { parts: this.parts, digest })),
+                host.names(),
+                !!edits,
+            ),
+        );
         this.#result.focus();
         this.#select();
     }

@@ -18,8 +18,14 @@ const remembered = new WeakMap<Container, Map<string, Labelled>>();
 /* A fieldset that also has other controls is not about the list. */
 function listLabel(list: Element): string {
     const [table, group] = [list.closest("table"), list.parentElement?.closest("fieldset")];
-    return labelOf(list) || table && (labelOf(table) || table.caption?.textContent.trim())
-        || (group && [...group.querySelectorAll("[name]")].every((each) => list.contains(each) || each.closest("[data-new-row]")) ? labelOf(group) : "");
+    return (
+        labelOf(list) ||
+        (table && (labelOf(table) || table.caption?.textContent.trim())) ||
+        (group &&
+        [...group.querySelectorAll("[name]")].every((each) => list.contains(each) || each.closest("[data-new-row]"))
+            ? labelOf(group)
+            : "")
+    );
 }
 
 /**
@@ -28,16 +34,21 @@ function listLabel(list: Element): string {
  */
 export function labelled(container: Container, part: string, name: string, page: ParentNode): Labelled {
     const fields = controlsOf(container, part, name);
-    const others = () => (name
-        ? [...page.querySelectorAll("[data-rows]")].filter((list) => `.${name}`.endsWith(`.${list.getAttribute("data-rows")}`)).map(listLabel)
-        : [...page.querySelectorAll("thalweg-editor")].filter((editor) => memberOf(editor, "container") === container && memberOf(editor, "text") === part).map(labelOf));
+    const others = () =>
+        name
+            ? [...page.querySelectorAll("[data-rows]")]
+                  .filter((list) => `.${name}`.endsWith(`.${list.getAttribute("data-rows")}`))
+                  .map(listLabel)
+            : [...page.querySelectorAll("thalweg-editor")]
+                  .filter((editor) => memberOf(editor, "container") === container && memberOf(editor, "text") === part)
+                  .map(labelOf);
     const label = originOf(fields.find((controls) => originOf(controls).label) ?? []).label ?? others().find(Boolean);
     const known = getOrAdd(remembered, container, () => new Map());
     const key = `${part}/${name}`;
-    if (label || !known.get(key)?.label && fields.length > 0) {
+    if (label || (!known.get(key)?.label && fields.length > 0)) {
         known.set(key, { label: label?.replace(/[\s:*]+$/, ""), controls: fields.flat() });
     }
     const found = known.get(key);
     // Any control that is bound now can make the value a secret.
-    return { label: found?.label, controls: [...new Set([...fields.flat(), ...found?.controls ?? []])] };
+    return { label: found?.label, controls: [...new Set([...fields.flat(), ...(found?.controls ?? [])])] };
 }

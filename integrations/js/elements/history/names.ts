@@ -11,13 +11,21 @@ import { labelled, type Labelled } from "./labels.js";
 const MAX_QUOTE_LENGTH = 120;
 
 /* Returns the keys after the last index, which are the name of a control in its row. */
-const nameOf = (path: readonly string[]) => path.slice(path.findLastIndex(isIndex) + 1).filter((key) => !isUuid(key)).join(".");
+const nameOf = (path: readonly string[]) =>
+    path
+        .slice(path.findLastIndex(isIndex) + 1)
+        .filter((key) => !isUuid(key))
+        .join(".");
 
 /* Adds the objects that the arrays in a value have, by each string that may be their identifier. */
 function collectRows(value: unknown, isRow: boolean, found: Map<unknown, object>): void {
-    for (const [key, member] of Object.entries(typeof value === "object" ? value ?? {} : {})) {
+    for (const [key, member] of Object.entries(typeof value === "object" ? (value ?? {}) : {})) {
         // Another row can refer to the identifier.
-        if (isRow && typeof member === "string" && (key === "id" || !("id" in (value as object)) && !found.has(member))) {
+        if (
+            isRow &&
+            typeof member === "string" &&
+            (key === "id" || (!("id" in (value as object)) && !found.has(member)))
+        ) {
             found.set(member, value as object);
         }
         collectRows(member, Array.isArray(value), found);
@@ -38,25 +46,44 @@ export class Names {
      * @param page has the forms of the document
      * @param version differs from that of earlier instances if the page may have further labels
      */
-    constructor(private readonly container: Container, readonly texts: Messages, private readonly language: string, private readonly page: ParentNode,
-        readonly version: number) {
+    constructor(
+        private readonly container: Container,
+        readonly texts: Messages,
+        private readonly language: string,
+        private readonly page: ParentNode,
+        readonly version: number,
+    ) {
         this.#removed = getOrAdd(removedRows, container, () => new Map());
     }
 
     /** Returns some words in quotation marks, or the empty string if there are none. */
     quote(text = "", limit = MAX_QUOTE_LENGTH): string {
-        const words = text.replaceAll(/\ufffc[^\ufffc]*\ufffc/g, ` [${this.texts.valueImage}] `).replaceAll(/\s+/g, " ").trim();
-        return words && this.texts.valueQuoted(words.length > limit ? `${words.slice(0, limit).replace(/\p{Surrogate}/u, "")}…` : words);
+        const words = text
+            .replaceAll(/\ufffc[^\ufffc]*\ufffc/g, ` [${this.texts.valueImage}] `)
+            .replaceAll(/\s+/g, " ")
+            .trim();
+        return (
+            words &&
+            this.texts.valueQuoted(
+                words.length > limit ? `${words.slice(0, limit).replace(/\p{Surrogate}/u, "")}…` : words,
+            )
+        );
     }
 
     /** Returns the present body of the comment that a change has added, or undefined if that was deleted. */
     comment({ part, path }: StoredChange): string | undefined {
-        return bodyOf((memberOf(this.container.initialObjects, part) as { get?(key?: string): unknown } | undefined)?.get?.(path[0]));
+        return bodyOf(
+            (memberOf(this.container.initialObjects, part) as { get?(key?: string): unknown } | undefined)?.get?.(
+                path[0],
+            ),
+        );
     }
 
     /** Lets it name the rows that some changes would add, which the document lacks. */
     addRows(changes: readonly StoredChange[]): void {
-        for (const { part, after, identifiers } of changes.filter((change) => change.kind === "insert" && isElement(change))) {
+        for (const { part, after, identifiers } of changes.filter(
+            (change) => change.kind === "insert" && isElement(change),
+        )) {
             collectRows(after, true, this.#rowsOf(part));
             this.#added.add(identifiers?.at(-1) ?? null);
         }
@@ -64,7 +91,9 @@ export class Names {
 
     /** Lets all instances name the rows that some changes have removed. */
     addRemovedRows(changes: readonly StoredChange[]): void {
-        changes.forEach((change) => change.kind === "remove" && collectRows(change.before, isElement(change), this.#removed));
+        changes.forEach(
+            (change) => change.kind === "remove" && collectRows(change.before, isElement(change), this.#removed),
+        );
     }
 
     /**
@@ -75,7 +104,9 @@ export class Names {
     named(field: string, changes: readonly StoredChange[] = []): string {
         const [part, ...path] = field.replaceAll("*", "0").split(".") as [string];
         const owner = changes.find((change) => change.path[0] === part)?.part;
-        return !owner && Object.hasOwn(this.container.initialObjects, part) ? this.column(part, path) : this.column(owner ?? changes[0]?.part ?? "", [part, ...path]);
+        return !owner && Object.hasOwn(this.container.initialObjects, part)
+            ? this.column(part, path)
+            : this.column(owner ?? changes[0]?.part ?? "", [part, ...path]);
     }
 
     /** Names the place with a path, which is that of the change or of its list. */
@@ -86,7 +117,15 @@ export class Names {
         if (index < 0) {
             // The keys of a map can be the identifiers of another part's rows.
             const id = path.find(isUuid);
-            const owner = id && this.quote(titleOf(Object.keys(this.container.initialObjects).map((each) => this.#rowsOf(each).get(id)).find(Boolean)));
+            const owner =
+                id &&
+                this.quote(
+                    titleOf(
+                        Object.keys(this.container.initialObjects)
+                            .map((each) => this.#rowsOf(each).get(id))
+                            .find(Boolean),
+                    ),
+                );
             return owner ? this.texts.valueField(label, owner) : label;
         }
         const number = Number(path[index]) + 1;
@@ -95,7 +134,9 @@ export class Names {
         }
         const key = path[index + 1] ?? "";
         // The last identifier of a list's change can be that of its element. Any other change is in that row, also if it is gone.
-        const node = identifiers.slice(path === whole ? -1 : 0).map((id) => this.#rowsOf(part).get(id) ?? this.#removed.get(id))
+        const node = identifiers
+            .slice(path === whole ? -1 : 0)
+            .map((id) => this.#rowsOf(part).get(id) ?? this.#removed.get(id))
             .findLast((row) => row && (path === whole || key in row));
         const title = titleOf(node);
         if (title !== undefined && title === memberOf(node, key)) {
@@ -129,7 +170,13 @@ export class Names {
             return "";
         }
         if (Array.isArray(value)) {
-            return value.slice(0, 10).map((each) => this.value(each, part, path)).filter(Boolean).join(", ") + (value.length > 10 ? ", …" : "");
+            return (
+                value
+                    .slice(0, 10)
+                    .map((each) => this.value(each, part, path))
+                    .filter(Boolean)
+                    .join(", ") + (value.length > 10 ? ", …" : "")
+            );
         }
         if (typeof value === "boolean") {
             return value ? this.texts.valueYes : this.texts.valueNo;
@@ -138,17 +185,27 @@ export class Names {
             return this.quote(titleOf(value));
         }
         const text = String(value);
-        const choice = controls.flatMap((control) => (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
+        const choice = controls
+            .flatMap((control) =>
+                control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")],
+            )
             .find((each) => text !== "" && memberOf(each, "value") === text) as HTMLInputElement | undefined;
         if (choice) {
             return this.quote((choice.labels?.[0] ?? choice).textContent || labelOf(choice) || text);
         }
-        if (typeof value === "number" || /^-?\d+(\.\d+)?$/.test(text) && controls.some((control) => control.matches("[inputmode=decimal], [type=number]"))) {
+        if (
+            typeof value === "number" ||
+            (/^-?\d+(\.\d+)?$/.test(text) &&
+                controls.some((control) => control.matches("[inputmode=decimal], [type=number]")))
+        ) {
             // As in the controls of forms, digits are not grouped: the number may be a year.
             return text.replace(".", (1.5).toLocaleString(this.language).charAt(1));
         }
         if (/^\d{4}-\d\d-\d\d(T[\d:.+Z-]+)?$/.test(text) && !Number.isNaN(Date.parse(text))) {
-            return new Date(text).toLocaleString(this.language, { dateStyle: "medium", ...text.includes("T") ? { timeStyle: "short" } : { timeZone: "UTC" } });
+            return new Date(text).toLocaleString(this.language, {
+                dateStyle: "medium",
+                ...(text.includes("T") ? { timeStyle: "short" } : { timeZone: "UTC" }),
+            });
         }
         return this.quote(text, limit);
     }
@@ -156,7 +213,10 @@ export class Names {
     /** Names a field without its row. */
     label(part: string, path: readonly string[]): string {
         // The row of a list has no label of its own.
-        return (nameOf(path) || path.length === 0 ? this.#find(part, path).label : undefined) ?? inWords(nameOf(path) || part);
+        return (
+            (nameOf(path) || path.length === 0 ? this.#find(part, path).label : undefined) ??
+            inWords(nameOf(path) || part)
+        );
     }
 
     #find(part: string, path: readonly string[]): Labelled {
@@ -170,7 +230,11 @@ export class Names {
         let rows = this.#rows.get(part);
         if (!rows) {
             rows = new Map<unknown, object>();
-            collectRows((memberOf(this.container.initialObjects, part) as { toJson?(): unknown } | undefined)?.toJson?.(), false, rows);
+            collectRows(
+                (memberOf(this.container.initialObjects, part) as { toJson?(): unknown } | undefined)?.toJson?.(),
+                false,
+                rows,
+            );
             this.#rows.set(part, rows);
         }
         return rows;

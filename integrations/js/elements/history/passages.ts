@@ -23,20 +23,38 @@ const propertiesOf = (content: unknown) => withoutTags(memberOf(content, "proper
 function nodeOf({ before, after = before }: StoredChange): SuggestedNode {
     const all = propertiesOf(after);
     const [text = "", type] = [memberOf(after, "text") as string | undefined, all.$block ?? all.$embed];
-    const members = (pattern: RegExp) => Object.fromEntries(Object.entries(all).flatMap(([key, value]) => pattern.exec(key)?.slice(1).map((name) => [name, value]) ?? [])) as Attributes;
+    const members = (pattern: RegExp) =>
+        Object.fromEntries(
+            Object.entries(all).flatMap(
+                ([key, value]) =>
+                    pattern
+                        .exec(key)
+                        ?.slice(1)
+                        .map((name) => [name, value]) ?? [],
+            ),
+        ) as Attributes;
     return {
-        type: text ? "text" : typeof type === "string" ? type : "marker", text, attributes: members(/^\$\.(.+)/), marks: members(/^([^$.]+)$/),
-        containers: [all.$in].flat().map((each) => memberOf(each, "type")).filter((each) => typeof each === "string"),
+        type: text ? "text" : typeof type === "string" ? type : "marker",
+        text,
+        attributes: members(/^\$\.(.+)/),
+        marks: members(/^([^$.]+)$/),
+        containers: [all.$in]
+            .flat()
+            .map((each) => memberOf(each, "type"))
+            .filter((each) => typeof each === "string"),
     };
 }
 
 function formatsOf(change: StoredChange, names: Names): (Element | string)[] {
     const [before, after] = [propertiesOf(change.before), propertiesOf(change.after)];
     const text = nodesInWords([{ ...nodeOf(change), marks: {} }], names.texts).trim();
-    const formats = differing(before, after).filter((key) => wholeKey(key) === key)
+    const formats = differing(before, after)
+        .filter((key) => wholeKey(key) === key)
         .map((key): SuggestedFormat => ({ key, text, before: before[key] ?? null, after: after[key] ?? null }));
     // Otherwise a suggestion for these words returns or goes.
-    return formats.length > 0 ? formatsInWords(formats, names.texts) : [`${names.texts.valueChanged}: ${names.quote(text)}`];
+    return formats.length > 0
+        ? formatsInWords(formats, names.texts)
+        : [`${names.texts.valueChanged}: ${names.quote(text)}`];
 }
 
 /** Returns the removed and added content of one text, and its changed formats. */
@@ -48,11 +66,15 @@ export function passagesOf(changes: readonly StoredChange[], names: Names): (Ele
         if (run?.kind !== kind || run.end !== position) {
             // A restore inserts the earlier words before it removes the present ones beside them, but readers expect the other order.
             const isReplaced = kind === "remove" && run?.kind === "insert" && position <= run.end;
-            runs.splice(isReplaced ? -1 : runs.length, 0, run = { kind, end: position, changes: [] });
+            runs.splice(isReplaced ? -1 : runs.length, 0, (run = { kind, end: position, changes: [] }));
         }
         run.end += kind === "remove" ? 0 : charactersOf(change).length;
         run.changes.push(change);
     }
-    return runs.flatMap(({ kind, changes: all }) => [...kind === "format" ? all.flatMap((change) => formatsOf(change, names))
-        : [marked(kind === "remove" ? "del" : "ins", nodesInWords(all.map(nodeOf), names.texts).trim(), names)], " "]);
+    return runs.flatMap(({ kind, changes: all }) => [
+        ...(kind === "format"
+            ? all.flatMap((change) => formatsOf(change, names))
+            : [marked(kind === "remove" ? "del" : "ins", nodesInWords(all.map(nodeOf), names.texts).trim(), names)]),
+        " ",
+    ]);
 }

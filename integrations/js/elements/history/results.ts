@@ -16,12 +16,18 @@ export function failureOf(error: unknown, texts: Messages): string {
     if (!key && status === 403 && sentence) {
         return linkReason(problem, texts) ?? sentence;
     }
-    return key ? texts[key] : {
-        0: texts.reasonOffline, 401: texts.reasonSignedOut, 410: texts.historyGone, 413: texts.reasonTooLarge,
-        503: texts.historyUncertain, 507: texts.reasonStorageFull,
-        // The refusal of a token provider is final, and the page of a proxy is not.
-        403: retryable ? texts.reasonFailed : texts.reasonNoAccess,
-    }[status] ?? texts.reasonFailed;
+    return key
+        ? texts[key]
+        : ({
+              0: texts.reasonOffline,
+              401: texts.reasonSignedOut,
+              410: texts.historyGone,
+              413: texts.reasonTooLarge,
+              503: texts.historyUncertain,
+              507: texts.reasonStorageFull,
+              // The refusal of a token provider is final, and the page of a proxy is not.
+              403: retryable ? texts.reasonFailed : texts.reasonNoAccess,
+          }[status] ?? texts.reasonFailed);
 }
 
 /** The names of what a restore leaves out. */
@@ -33,7 +39,11 @@ interface Omitted {
 }
 
 /* See "Restore of a linked document" in docs/specifications/history.md. */
-function omittedIn({ omissions = [] }: RestoreResult | RestorePreview, names: Names, recalculated: readonly string[] = []): Omitted {
+function omittedIn(
+    { omissions = [] }: RestoreResult | RestorePreview,
+    names: Names,
+    recalculated: readonly string[] = [],
+): Omitted {
     const [kept, lost, inexact] = [new Set<string>(), new Set<string>(), new Set<string>()];
     let comments = false;
     omissions.forEach(({ key, arguments: [part = "", field, row] }) => {
@@ -67,7 +77,9 @@ export function forecastOf(preview: RestorePreview, names: Names): string {
         recalculated.length > 0 && texts.historyRecalculated(recalculated.join(", ")),
         lost && texts.historyLost(lost),
         inexact && texts.historyInexact(inexact),
-    ].filter(Boolean).join(" ");
+    ]
+        .filter(Boolean)
+        .join(" ");
 }
 
 /**
@@ -78,14 +90,23 @@ export function forecastOf(preview: RestorePreview, names: Names): string {
 export function resultOf(result: RestoreResult, names: Names, single: boolean): string {
     const { texts } = names;
     const { kept, lost, inexact, comments } = omittedIn(result, names);
-    const [whole, partial] = single ? [texts.historyReverted, texts.historyPartlyReverted] : [texts.historyRestored, texts.historyPartlyRestored];
-    result.omitted.filter((_, i) => result.omissions?.[i]?.key !== "historyCommentsStay")
+    const [whole, partial] = single
+        ? [texts.historyReverted, texts.historyPartlyReverted]
+        : [texts.historyRestored, texts.historyPartlyRestored];
+    result.omitted
+        .filter((_, i) => result.omissions?.[i]?.key !== "historyCommentsStay")
         .forEach((line) => console.warn(`Thalweg: not restored: ${line}`));
     return [
-        result.unchanged ? texts.historyNotRestored : kept || lost || single && result.omitted.length > 0 ? partial : whole,
+        result.unchanged
+            ? texts.historyNotRestored
+            : kept || lost || (single && result.omitted.length > 0)
+              ? partial
+              : whole,
         kept && texts.historyKept(kept),
         lost && texts.historyLost(lost),
         comments && texts.historyCommentsStay,
         inexact && texts.historyOmitted(inexact),
-    ].filter(Boolean).join(" ");
+    ]
+        .filter(Boolean)
+        .join(" ");
 }

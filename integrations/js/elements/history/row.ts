@@ -26,7 +26,11 @@ export const RESTORE = "M2.5 2.5v3h3M2.6 5.5A6 6 0 1 1 2 8.5M8 5v3l2 1.5";
 
 /** What a row needs of its element. */
 export interface Host {
-    readonly element: HistoryProperties & { readonly language: string; readonly texts: Messages; readonly update: () => void };
+    readonly element: HistoryProperties & {
+        readonly language: string;
+        readonly texts: Messages;
+        readonly update: () => void;
+    };
     readonly timeline: Timeline;
     /** Opens a row and reports a point of it, or closes the open one. */
     select(row?: Row, point?: number): void;
@@ -44,7 +48,11 @@ export interface Host {
 
 export class Row {
     readonly element = h("li", "period");
-    readonly #head = button("", () => this.host.select(this.#open ? undefined : this, this.entry.sequenceNumber), "quiet");
+    readonly #head = button(
+        "",
+        () => this.host.select(this.#open ? undefined : this, this.entry.sequenceNumber),
+        "quiet",
+    );
     readonly #list = h("ul", "steps");
     readonly #more = button("", () => this.#showMore(), "quiet muted");
     readonly #comparison = h("div", "comparison", { role: "group", tabindex: "0", dir: "auto" });
@@ -65,10 +73,16 @@ export class Row {
     #requested: unknown;
     #details: "loading" | "loaded" | "failed" = "loaded";
 
-    constructor(public entry: Entry, private readonly host: Host) {}
+    constructor(
+        public entry: Entry,
+        private readonly host: Host,
+    ) {}
 
     render(names: Names, open: boolean): void {
-        const { entry, host: { timeline } } = this;
+        const {
+            entry,
+            host: { timeline },
+        } = this;
         const { texts } = names;
         const mayRestore = open && this.host.mayRestore();
         if (open !== this.#open) {
@@ -90,10 +104,16 @@ export class Row {
         setAttributes(this.#comparison, { "aria-label": texts.historyText });
         const earlier = open && !timeline.node && entry.sequenceNumber < timeline.current;
         const restore = mayRestore && (this.#confirmation ?? (earlier && this.#restore));
-        setChildren(this.element, [this.#head, restore, earlier && !this.#confirmation && this.#compare, this.#steps.length > 0 && this.#list, hidden > 0 && this.#more, ...open ? [
-            this.#details !== "loaded" && this.#note,
-            this.#comparison.hasChildNodes() && this.#comparison,
-        ] : []]);
+        setChildren(this.element, [
+            this.#head,
+            restore,
+            earlier && !this.#confirmation && this.#compare,
+            this.#steps.length > 0 && this.#list,
+            hidden > 0 && this.#more,
+            ...(open
+                ? [this.#details !== "loaded" && this.#note, this.#comparison.hasChildNodes() && this.#comparison]
+                : []),
+        ]);
     }
 
     focus(): void {
@@ -110,12 +130,30 @@ export class Row {
             this.#shownHead = shown;
             const authors = users.map((user) => nameOf(user, texts)).join(", ");
             // The heading above the row has the day.
-            const when = time && (Date.now() - time.getTime() < HOUR ? relativeTime(time.getTime(), language)
-                : h("time", "muted", { datetime: time.toISOString() }, time.toLocaleTimeString(language, { timeStyle: "short" })));
+            const when =
+                time &&
+                (Date.now() - time.getTime() < HOUR
+                    ? relativeTime(time.getTime(), language)
+                    : h(
+                          "time",
+                          "muted",
+                          { datetime: time.toISOString() },
+                          time.toLocaleTimeString(language, { timeStyle: "short" }),
+                      ));
             setChildren(this.#head, [
                 h("span", "faces", {}, ...users.slice(0, MAX_AVATARS).map((user) => avatar(user, avatarOf))),
-                h("span", "", {}, h("bdi", "name", {}, authors || texts.historyEarliest), " ", when, " ",
-                    ...names.map((name) => h("bdi", "tag name", {}, name)), " ", current && h("span", "tag", {}, texts.historyCurrent)),
+                h(
+                    "span",
+                    "",
+                    {},
+                    h("bdi", "name", {}, authors || texts.historyEarliest),
+                    " ",
+                    when,
+                    " ",
+                    ...names.map((name) => h("bdi", "tag name", {}, name)),
+                    " ",
+                    current && h("span", "tag", {}, texts.historyCurrent),
+                ),
                 icon(CHEVRON),
             ]);
         }
@@ -123,32 +161,68 @@ export class Row {
 
     #describe(edits: readonly StoredEdit[] | undefined, names: Names): void {
         const { describe, language } = this.host.element;
-        const { users: [user], sequenceNumber: point, restore } = this.entry;
+        const {
+            users: [user],
+            sequenceNumber: point,
+            restore,
+        } = this.entry;
         if (edits !== this.#described[0]) {
             this.#comments = edits?.flatMap(({ changes }) => changes.filter(({ after }) => bodyOf(after))) ?? [];
         }
-        const inputs = [edits, describe, language, names.version, ...this.#comments.map((change) => names.comment(change))];
+        const inputs = [
+            edits,
+            describe,
+            language,
+            names.version,
+            ...this.#comments.map((change) => names.comment(change)),
+        ];
         if (inputs.some((input, i) => input !== this.#described[i])) {
             this.#described = inputs;
-            this.#steps = user && (restore || point === 0) ? [{ kind: "other", user, point, text: restore ? names.texts.changeRestored : names.texts.changeCreated }]
-                : stepsOf(edits?.map(withoutRebuild) ?? [], names, describe);
+            this.#steps =
+                user && (restore || point === 0)
+                    ? [
+                          {
+                              kind: "other",
+                              user,
+                              point,
+                              text: restore ? names.texts.changeRestored : names.texts.changeCreated,
+                          },
+                      ]
+                    : stepsOf(edits?.map(withoutRebuild) ?? [], names, describe);
         }
     }
 
     #renderSteps(count: number, texts: Messages, mayRestore: boolean): void {
-        this.#items = new Map(this.#steps.slice(0, count).map(({ user, point, text, revert }, i, steps) => {
-            // The button of the row restores its last step.
-            const restorable = mayRestore && !this.host.timeline.node && i > 0 && point !== steps[i - 1]!.point;
-            const revertible = mayRestore && revert !== undefined && this.host.mayRestore(revert[0]!.changes[0]!.part);
-            const key = JSON.stringify([point, text, restorable, revertible, revert?.[0]!.changes[0]!.path]);
-            const action = (shape: string, label: string, target: Target) => {
-                const origin: HTMLElement = iconButton(shape, label, () => this.#ask(target, origin));
-                return origin;
-            };
-            const create = () => h("li", "", {}, h("span", "", { dir: "auto" }, h("bdi", "", {}, nameOf(user, texts)), " ", h("span", "", {}, text)),
-                restorable && action(RESTORE, texts.historyRestoreStep, { point }), revertible && action(REVERT, texts.historyRevert, { point, edits: revert }));
-            return [key, this.#items.get(key) ?? create()];
-        }));
+        this.#items = new Map(
+            this.#steps.slice(0, count).map(({ user, point, text, revert }, i, steps) => {
+                // The button of the row restores its last step.
+                const restorable = mayRestore && !this.host.timeline.node && i > 0 && point !== steps[i - 1]!.point;
+                const revertible =
+                    mayRestore && revert !== undefined && this.host.mayRestore(revert[0]!.changes[0]!.part);
+                const key = JSON.stringify([point, text, restorable, revertible, revert?.[0]!.changes[0]!.path]);
+                const action = (shape: string, label: string, target: Target) => {
+                    const origin: HTMLElement = iconButton(shape, label, () => this.#ask(target, origin));
+                    return origin;
+                };
+                const create = () =>
+                    h(
+                        "li",
+                        "",
+                        {},
+                        h(
+                            "span",
+                            "",
+                            { dir: "auto" },
+                            h("bdi", "", {}, nameOf(user, texts)),
+                            " ",
+                            h("span", "", {}, text),
+                        ),
+                        restorable && action(RESTORE, texts.historyRestoreStep, { point }),
+                        revertible && action(REVERT, texts.historyRevert, { point, edits: revert }),
+                    );
+                return [key, this.#items.get(key) ?? create()];
+            }),
+        );
         setChildren(this.#list, [...this.#items.values()]);
     }
 
@@ -161,22 +235,29 @@ export class Row {
     }
 
     async #load(): Promise<void> {
-        const { entry, host: { timeline, element } } = this;
+        const {
+            entry,
+            host: { timeline, element },
+        } = this;
         const { from, sequenceNumber } = entry;
         const { text } = element;
         const request = [sequenceNumber, text];
         if (from === sequenceNumber || same(request, this.#requested)) {
             return;
         }
-        if (!this.#requested && (text || hasEdits(entry) && !timeline.editsOf(entry))) {
+        if (!this.#requested && (text || (hasEdits(entry) && !timeline.editsOf(entry)))) {
             this.#details = "loading";
         }
         this.#requested = request;
         try {
             const [html] = await Promise.all([
                 // The status 400 means that the text did not exist yet.
-                text && timeline.client.changesHtml(timeline.id, from, sequenceNumber, text)
-                    .catch((error: Error & { status?: number }) => (error.status === 400 ? console.warn("Thalweg:", error) : Promise.reject(error))),
+                text &&
+                    timeline.client
+                        .changesHtml(timeline.id, from, sequenceNumber, text)
+                        .catch((error: Error & { status?: number }) =>
+                            error.status === 400 ? console.warn("Thalweg:", error) : Promise.reject(error),
+                        ),
                 timeline.loadEdits([entry]).then(element.update),
             ]);
             if (this.#requested === request) {
@@ -200,7 +281,11 @@ export class Row {
         close();
         // Its update must come before the card takes the focus.
         this.host.select(this, target.edits ? this.entry.sequenceNumber : target.point);
-        const question = isOfRow ? texts.historyQuestion : target.edits ? texts.historyRevertQuestion : texts.historyStepQuestion;
+        const question = isOfRow
+            ? texts.historyQuestion
+            : target.edits
+              ? texts.historyRevertQuestion
+              : texts.historyStepQuestion;
         const card = confirmation(question, target, this.host, () => {
             close();
             this.host.select(this, this.entry.sequenceNumber);
@@ -209,7 +294,7 @@ export class Row {
         if (isOfRow) {
             this.#confirmation = card;
         } else {
-            origin.parentElement!.append(this.#stepConfirmation = card);
+            origin.parentElement!.append((this.#stepConfirmation = card));
         }
     }
 }

@@ -32,18 +32,28 @@ interface Passage {
     deleted: readonly string[];
 }
 
-const has = (content: unknown, key: string) => Object.keys(memberOf(content, "properties") ?? {}).some((each) => each.startsWith(key));
+const has = (content: unknown, key: string) =>
+    Object.keys(memberOf(content, "properties") ?? {}).some((each) => each.startsWith(key));
 const gains = ({ before, after }: StoredChange, key: string) => has(after, key) && !has(before, key);
 const formatOf = (content: unknown) => withoutTags(memberOf(content, "properties") as Attributes | undefined);
 /* An editor strikes what an author deletes from their own suggestion, before it removes that. */
-const strikes = (change: StoredChange) => change.kind === "format" && gains(change, DELETION) && !has(change.before, INSERTION);
+const strikes = (change: StoredChange) =>
+    change.kind === "format" && gains(change, DELETION) && !has(change.before, INSERTION);
 
 /* Comments and suggestions have their own buttons, and the cells of a matrix return only together. */
 function revertOf(only: StoredChange, sequenceNumber: number): RevertedEdit[] | undefined {
     const { kind, path, position, before, after } = only;
-    const isReview = bodyOf(after ?? before) !== undefined || isResolution(after ?? before) || has(after, INSERTION) || strikes(only) || gains(only, FORMAT);
-    const isMatrix = position === undefined ? !isElement(only) && isIndex(path.at(-1)) && isIndex(path.at(-2)) : !isText(only);
-    return kind === "other" || only.readOnly || isReview || isMatrix ? undefined : [{ sequenceNumber, changes: [only] }];
+    const isReview =
+        bodyOf(after ?? before) !== undefined ||
+        isResolution(after ?? before) ||
+        has(after, INSERTION) ||
+        strikes(only) ||
+        gains(only, FORMAT);
+    const isMatrix =
+        position === undefined ? !isElement(only) && isIndex(path.at(-1)) && isIndex(path.at(-2)) : !isText(only);
+    return kind === "other" || only.readOnly || isReview || isMatrix
+        ? undefined
+        : [{ sequenceNumber, changes: [only] }];
 }
 
 /** Returns the steps of some edits, the latest one first. */
@@ -67,15 +77,34 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
         const isRepeated = repeatedIn(changes);
         for (const change of changes) {
             const own = describe?.(change);
-            if (own === undefined && !decision && isText(change) && change.kind !== "format" && !change.listsContent && change.part) {
+            if (
+                own === undefined &&
+                !decision &&
+                isText(change) &&
+                change.kind !== "format" &&
+                !change.listsContent &&
+                change.part
+            ) {
                 let passage = open.get(user.id);
                 if (!passage || !continues(passage, change)) {
                     const step: Step = { kind: "typing", user, point, text: "", revert: revertOf(change, point) };
-                    passage = { step, first: change, suggested: has(change.after, INSERTION), start: change.position!, inserted: [], deleted: [] };
+                    passage = {
+                        step,
+                        first: change,
+                        suggested: has(change.after, INSERTION),
+                        start: change.position!,
+                        inserted: [],
+                        deleted: [],
+                    };
                     // A suggested replacement can strike the old words in an edit of its own.
                     const last = steps.at(-1);
-                    if (passage.suggested && last?.kind === "strike" && last.user.id === user.id && struck!.structure === change.structure
-                        && struck!.position! + charactersOf(struck!).length === passage.start) {
+                    if (
+                        passage.suggested &&
+                        last?.kind === "strike" &&
+                        last.user.id === user.id &&
+                        struck!.structure === change.structure &&
+                        struck!.position! + charactersOf(struck!).length === passage.start
+                    ) {
                         steps.pop();
                     }
                     open.set(user.id, passage);
@@ -85,7 +114,13 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
                     passage.step.revert?.push({ sequenceNumber: point, changes: [change] });
                 }
                 passage.step.point = point;
-                open.forEach((each, id) => (each === passage ? extend(each, change) : isInside(each, change) ? open.delete(id) : shift(each, change)));
+                open.forEach((each, id) =>
+                    each === passage
+                        ? extend(each, change)
+                        : isInside(each, change)
+                          ? open.delete(id)
+                          : shift(each, change),
+                );
                 continue;
             }
             if (own === undefined && decision && isText(change)) {
@@ -95,7 +130,12 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
             const kind = own === undefined && strikes(change) ? "strike" : "other";
             struck = kind === "strike" ? change : struck;
             // Other changes describe a suggested replacement, a deleted thread, and the fields of a new object of a tree.
-            const listed = change.kind === "format" ? replaces : change.kind === "remove" ? deletesComment && isResolution(change.before) : isRepeated(change);
+            const listed =
+                change.kind === "format"
+                    ? replaces
+                    : change.kind === "remove"
+                      ? deletesComment && isResolution(change.before)
+                      : isRepeated(change);
             for (const each of own !== undefined ? [change] : listed ? [] : fieldsOf(change)) {
                 for (const text of (own !== undefined ? [own] : sentencesOf(each, names)).filter(Boolean)) {
                     steps.push({ kind, user, point, text, revert: revertOf(each, point) });
@@ -124,8 +164,12 @@ function withoutRepetitions(steps: readonly Step[]): Step[] {
 
 function continues({ first, start, inserted, suggested }: Passage, change: StoredChange): boolean {
     const removes = change.kind === "remove";
-    return first.structure === change.structure && (removes || suggested === has(change.after, INSERTION))
-        && change.position! <= start + inserted.length && change.position! + (removes ? charactersOf(change).length : 0) >= start;
+    return (
+        first.structure === change.structure &&
+        (removes || suggested === has(change.after, INSERTION)) &&
+        change.position! <= start + inserted.length &&
+        change.position! + (removes ? charactersOf(change).length : 0) >= start
+    );
 }
 
 function extend(passage: Passage, change: StoredChange): void {
@@ -134,7 +178,9 @@ function extend(passage: Passage, change: StoredChange): void {
     if (change.kind === "insert") {
         passage.inserted = inserted.slice(0, offset).concat(characters, inserted.slice(offset));
     } else {
-        passage.deleted = characters.slice(0, Math.max(0, -offset)).concat(passage.deleted, characters.slice(inserted.length - offset));
+        passage.deleted = characters
+            .slice(0, Math.max(0, -offset))
+            .concat(passage.deleted, characters.slice(inserted.length - offset));
         passage.inserted = inserted.slice(0, Math.max(0, offset)).concat(inserted.slice(offset + characters.length));
         passage.start += Math.min(0, offset);
     }
@@ -142,13 +188,19 @@ function extend(passage: Passage, change: StoredChange): void {
 
 /* Whether another user's change alters the words of a passage, which ends it. */
 function isInside({ first, start, inserted }: Passage, change: StoredChange): boolean {
-    return first.structure === change.structure && change.position! < start + inserted.length
-        && change.position! + (change.kind === "remove" ? charactersOf(change).length : 0) > start;
+    return (
+        first.structure === change.structure &&
+        change.position! < start + inserted.length &&
+        change.position! + (change.kind === "remove" ? charactersOf(change).length : 0) > start
+    );
 }
 
 function shift(passage: Passage, change: StoredChange): void {
     if (passage.first.structure === change.structure && change.position! <= passage.start) {
-        passage.start = Math.max(change.position!, passage.start + charactersOf(change).length * (change.kind === "insert" ? 1 : -1));
+        passage.start = Math.max(
+            change.position!,
+            passage.start + charactersOf(change).length * (change.kind === "insert" ? 1 : -1),
+        );
     }
 }
 
@@ -162,7 +214,9 @@ function sentenceOf({ first, suggested, inserted, deleted }: Passage, names: Nam
         return texts.changeSuggested(field, after);
     }
     if (after) {
-        return before ? texts.changeRetyped(field, before, after) : (inserted.some((each) => each[0] === "\ufffc") ? texts.changeAdded : texts.changeTyped)(field, after);
+        return before
+            ? texts.changeRetyped(field, before, after)
+            : (inserted.some((each) => each[0] === "\ufffc") ? texts.changeAdded : texts.changeTyped)(field, after);
     }
     return before ? texts.changeRemoved(field, before) : texts.changeEdited(field);
 }
@@ -170,12 +224,27 @@ function sentenceOf({ first, suggested, inserted, deleted }: Passage, names: Nam
 /* Divides the change of an object into those of its fields. */
 function fieldsOf(change: StoredChange): StoredChange[] {
     const { path, kind, position, before, after } = change;
-    if (!isObject(after) || !isObject(before) && !isEmpty(before) || kind === "schema" || kind === "interval" || position !== undefined
-        || isElement(change) || bodyOf(after) !== undefined || isResolution(after)) {
+    if (
+        !isObject(after) ||
+        (!isObject(before) && !isEmpty(before)) ||
+        kind === "schema" ||
+        kind === "interval" ||
+        position !== undefined ||
+        isElement(change) ||
+        bodyOf(after) !== undefined ||
+        isResolution(after)
+    ) {
         return [change];
     }
-    return Object.keys({ ...before as object, ...after }).flatMap((key) =>
-        fieldsOf({ ...change, kind: "set", path: [...path, key], before: memberOf(before, key), after: memberOf(after, key) } as StoredChange));
+    return Object.keys({ ...(before as object), ...after }).flatMap((key) =>
+        fieldsOf({
+            ...change,
+            kind: "set",
+            path: [...path, key],
+            before: memberOf(before, key),
+            after: memberOf(after, key),
+        } as StoredChange),
+    );
 }
 
 function sentencesOf(change: StoredChange, names: Names): string[] {
@@ -197,7 +266,15 @@ function sentencesOf(change: StoredChange, names: Names): string[] {
     if (bodyOf(after ?? before) !== undefined) {
         // Its author may have deleted or corrected words that others were not meant to read.
         const body = names.quote(names.comment(change));
-        return [!after ? texts.changeCommentDeleted : before ? texts.changeCommentEdited : body ? texts.changeCommented(body) : texts.changeCommentAdded];
+        return [
+            !after
+                ? texts.changeCommentDeleted
+                : before
+                  ? texts.changeCommentEdited
+                  : body
+                    ? texts.changeCommented(body)
+                    : texts.changeCommentAdded,
+        ];
     }
     if (isResolution(after ?? before)) {
         return [after ? texts.changeResolved : texts.changeReopened];
@@ -206,10 +283,15 @@ function sentencesOf(change: StoredChange, names: Names): string[] {
         const list = path.slice(0, -1);
         const moved = same(change.oldParent, change.newParent) ? texts.changeReordered : texts.changeMoved;
         // A move is also a change at its old place.
-        return kind === "move" && after === undefined ? []
-            : [{ insert: texts.changeAdded, remove: texts.changeRemoved, move: moved }[kind as "insert" | "remove" | "move"](names.field(change, list), names.value(after ?? before, part, list))];
+        return kind === "move" && after === undefined
+            ? []
+            : [
+                  { insert: texts.changeAdded, remove: texts.changeRemoved, move: moved }[
+                      kind as "insert" | "remove" | "move"
+                  ](names.field(change, list), names.value(after ?? before, part, list)),
+              ];
     }
-    if (same(before, after) || isEmpty(before) && isEmpty(after)) {
+    if (same(before, after) || (isEmpty(before) && isEmpty(after))) {
         return [];
     }
     const [field, from, to] = [names.field(change), names.value(before, part, path), names.value(after, part, path)];

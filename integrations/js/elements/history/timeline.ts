@@ -36,7 +36,12 @@ export class Timeline {
     inSight = false;
 
     /** @param node the identifier of the node to which an `Activity` is limited */
-    constructor(readonly client: NonNullable<HistoryProperties["client"]>, readonly id: string, private readonly changed: () => void, readonly node?: string) {}
+    constructor(
+        readonly client: NonNullable<HistoryProperties["client"]>,
+        readonly id: string,
+        private readonly changed: () => void,
+        readonly node?: string,
+    ) {}
 
     get loaded(): boolean {
         return this.#page !== undefined;
@@ -53,7 +58,9 @@ export class Timeline {
 
     /** The point after the latest edit. */
     get current(): number {
-        return this.#page?.periods.find(({ from, sequenceNumber }) => from < sequenceNumber)?.sequenceNumber ?? this.oldest;
+        return (
+            this.#page?.periods.find(({ from, sequenceNumber }) => from < sequenceNumber)?.sequenceNumber ?? this.oldest
+        );
     }
 
     /** Returns the entries, the latest one first. */
@@ -63,16 +70,23 @@ export class Timeline {
         if ((oldest > 0 || this.current > 0) && !this.hasEarlier) {
             points.set(oldest, { from: oldest, sequenceNumber: oldest, users: [] });
         }
-        const first = onlyNamed || !this.hasEarlier ? 0 : periods.at(-1)?.sequenceNumber ?? 0;
-        for (const { sequenceNumber, time, user } of this.#versions.filter((version) => version.sequenceNumber >= first)) {
+        const first = onlyNamed || !this.hasEarlier ? 0 : (periods.at(-1)?.sequenceNumber ?? 0);
+        for (const { sequenceNumber, time, user } of this.#versions.filter(
+            (version) => version.sequenceNumber >= first,
+        )) {
             points.set(sequenceNumber, { from: sequenceNumber, sequenceNumber, time, users: [user] });
         }
         periods.filter(({ users }) => users.length > 0).forEach((period) => points.set(period.sequenceNumber, period));
-        return [...points.values()].map((point) => ({
-            ...point,
-            key: `${point.from < point.sequenceNumber ? "after" : "at"} ${point.from}`,
-            names: this.#versions.filter(({ sequenceNumber }) => sequenceNumber === point.sequenceNumber).map(({ name }) => name),
-        })).filter(({ names }) => !onlyNamed || names.length > 0).sort((one, other) => other.sequenceNumber - one.sequenceNumber);
+        return [...points.values()]
+            .map((point) => ({
+                ...point,
+                key: `${point.from < point.sequenceNumber ? "after" : "at"} ${point.from}`,
+                names: this.#versions
+                    .filter(({ sequenceNumber }) => sequenceNumber === point.sequenceNumber)
+                    .map(({ name }) => name),
+            }))
+            .filter(({ names }) => !onlyNamed || names.length > 0)
+            .sort((one, other) => other.sequenceNumber - one.sequenceNumber);
     }
 
     /** Returns the loaded edits of a period. It is the same array until further ones are loaded. */
@@ -84,9 +98,15 @@ export class Timeline {
     async refresh(): Promise<void> {
         const { client, id } = this;
         const known = this.#page;
-        const [page, versions] = await Promise.all([client.history(id, { limit: known ? REFRESHED_PERIODS : PAGE_PERIODS }), client.namedVersions(id)]);
+        const [page, versions] = await Promise.all([
+            client.history(id, { limit: known ? REFRESHED_PERIODS : PAGE_PERIODS }),
+            client.namedVersions(id),
+        ]);
         const last = page.periods.at(-1);
-        const overlap = known?.periods.findIndex(({ from, start }) => from === last?.from && start.getTime() === last.start.getTime()) ?? -1;
+        const overlap =
+            known?.periods.findIndex(
+                ({ from, start }) => from === last?.from && start.getTime() === last.start.getTime(),
+            ) ?? -1;
         if (known && page.oldest !== known.oldest) {
             // Erased changes must not stay on the screen.
             this.#edits.clear();
@@ -122,21 +142,31 @@ export class Timeline {
         const isShort = periods.every(({ from, sequenceNumber }) => sequenceNumber - from <= PRELOADED_OUT_OF_SIGHT);
         const limit = this.inSight ? PRELOADED_OPERATIONS : isShort ? PRELOADED_OUT_OF_SIGHT : 0;
         // The list is useful without them, and a row reports the failure when the user opens it.
-        await this.loadEdits(periods.filter(({ from }) => periods[0]!.sequenceNumber - from <= limit))
-            .catch((error: unknown) => console.warn("Thalweg:", error));
+        await this.loadEdits(periods.filter(({ from }) => periods[0]!.sequenceNumber - from <= limit)).catch(
+            (error: unknown) => console.warn("Thalweg:", error),
+        );
     }
 
     /** Loads with one request what is missing of the edits of consecutive periods, of which the latest comes first. */
     async loadEdits(periods: readonly Span[]): Promise<void> {
-        const missing = periods.filter(hasEdits).map(({ from, sequenceNumber: to }) => {
-            const known = this.#edits.get(from);
-            // A new named version can shorten a period.
-            return { from, to, known: known && known.to <= to ? known : { to: from, edits: [] } };
-        }).filter(({ to, known }) => known.to < to);
+        const missing = periods
+            .filter(hasEdits)
+            .map(({ from, sequenceNumber: to }) => {
+                const known = this.#edits.get(from);
+                // A new named version can shorten a period.
+                return { from, to, known: known && known.to <= to ? known : { to: from, edits: [] } };
+            })
+            .filter(({ to, known }) => known.to < to);
         if (missing.length > 0) {
             const edits = await this.client.changes(this.id, missing.at(-1)!.known.to, missing[0]!.to);
             for (const { from, to, known } of missing) {
-                this.#edits.set(from, { to, edits: [...known.edits, ...edits.filter(({ sequenceNumber }) => known.to < sequenceNumber && sequenceNumber <= to)] });
+                this.#edits.set(from, {
+                    to,
+                    edits: [
+                        ...known.edits,
+                        ...edits.filter(({ sequenceNumber }) => known.to < sequenceNumber && sequenceNumber <= to),
+                    ],
+                });
             }
         }
     }

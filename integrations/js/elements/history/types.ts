@@ -38,7 +38,20 @@ export interface HistoryProperties extends CommonProperties {
      * While the element is visible, it asks for what is new after a pause of one second in the edits, and every 15 seconds during
      * continuous editing. A version that another user names appears with the next edit, or when the element becomes visible again.
      */
-    client?: Pick<ThalwegClient, "history" | "namedVersions" | "changes" | "changesHtml" | "saveVersion" | "previewRestore" | "restore" | "previewRevert" | "revert"> | undefined;
+    client?:
+        | Pick<
+              ThalwegClient,
+              | "history"
+              | "namedVersions"
+              | "changes"
+              | "changesHtml"
+              | "saveVersion"
+              | "previewRestore"
+              | "restore"
+              | "previewRevert"
+              | "revert"
+          >
+        | undefined;
     /** A service document. */
     container?: Container | undefined;
     /**

@@ -45,7 +45,8 @@ export const en = {
     editorUploadRefused: "It was refused. It may be too large, or you may have to log in again.",
     editorNoConnection: "There is no connection. Please try again later.",
     editorTooLarge: "It is too large.",
-    editorOverLimit: (bytes: number, limit: number) => `It has ${bytes.toLocaleString("en")} bytes, and the limit is ${limit.toLocaleString("en")}.`,
+    editorOverLimit: (bytes: number, limit: number) =>
+        `It has ${bytes.toLocaleString("en")} bytes, and the limit is ${limit.toLocaleString("en")}.`,
     editorStorageFull: "The storage is full.",
     editorWrongFormat: "Its format is not accepted.",
     editorDamaged: "The file is damaged.",
@@ -95,11 +96,13 @@ export const de: EditorMessages = {
     editorText: "Text",
     editorToolbar: "Formatierung",
     editorKeys: "Alt+F10 führt zur Werkzeugleiste. Escape und dann Tab verlässt den Text.",
-    editorShortcut: (isApple, key) => (isApple ? `⌘${key.replace("Shift+", "⇧")}` : `Strg+${key.replace("Shift", "Umschalt")}`),
+    editorShortcut: (isApple, key) =>
+        isApple ? `⌘${key.replace("Shift+", "⇧")}` : `Strg+${key.replace("Shift", "Umschalt")}`,
     editorReadOnly: "Schreibgeschützt",
     editorDismiss: "Schließen",
     editorUndo: "Rückgängig",
-    editorUndoRefused: "Ihre letzte Änderung lässt sich nicht rückgängig machen, weil der Text inzwischen geändert wurde.",
+    editorUndoRefused:
+        "Ihre letzte Änderung lässt sich nicht rückgängig machen, weil der Text inzwischen geändert wurde.",
     editorRedoRefused: "Diese Änderung lässt sich nicht wiederholen, weil der Text inzwischen geändert wurde.",
     editorRedo: "Wiederholen",
     editorStyle: "Format",
@@ -131,16 +134,19 @@ export const de: EditorMessages = {
     editorUploading: "Ein Bild wird hochgeladen",
     editorUploadFailed: (name, reason) => `${name} konnte nicht hochgeladen werden: ${reason}`,
     editorUploadAgain: "Bitte versuchen Sie es erneut. Vielleicht müssen Sie sich zuerst in einem neuen Tab anmelden.",
-    editorLoggedOut: "Sie sind nicht mehr angemeldet. Melden Sie sich in einem neuen Tab an, und fügen Sie das Bild dann erneut ein.",
+    editorLoggedOut:
+        "Sie sind nicht mehr angemeldet. Melden Sie sich in einem neuen Tab an, und fügen Sie das Bild dann erneut ein.",
     editorUploadRefused: "Das Bild wurde abgelehnt. Vielleicht ist es zu groß, oder Sie müssen sich neu anmelden.",
     editorNoConnection: "Es besteht keine Verbindung. Bitte versuchen Sie es später noch einmal.",
     editorTooLarge: "Das Bild ist zu groß.",
-    editorOverLimit: (bytes, limit) => `Das Bild hat ${bytes.toLocaleString("de")} Bytes, erlaubt sind ${limit.toLocaleString("de")}.`,
+    editorOverLimit: (bytes, limit) =>
+        `Das Bild hat ${bytes.toLocaleString("de")} Bytes, erlaubt sind ${limit.toLocaleString("de")}.`,
     editorStorageFull: "Der Speicher ist voll.",
     editorWrongFormat: "Das Format wird nicht angenommen.",
     editorDamaged: "Die Datei ist beschädigt.",
     editorPictureFailed: "Ein Bild konnte nicht eingefügt werden.",
-    editorPictureMissing: "Ein Bild war nicht in der Zwischenablage. Kopieren Sie es einzeln, oder fügen Sie seine Datei ein.",
+    editorPictureMissing:
+        "Ein Bild war nicht in der Zwischenablage. Kopieren Sie es einzeln, oder fügen Sie seine Datei ein.",
     editorNoPictures: "In diesen Text können keine Bilder eingefügt werden.",
     editorTable: "Tabelle",
     editorInsertTable: "Tabelle einfügen",

@@ -27,7 +27,8 @@ export const en = {
     historyRestore: "Restore this version",
     historyRestoreStep: "Restore the version after this change",
     historyQuestion: "Restore this version for all users? The current one stays in the history.",
-    historyStepQuestion: "Keep this change, and take back all later ones for all users? The current version stays in the history.",
+    historyStepQuestion:
+        "Keep this change, and take back all later ones for all users? The current version stays in the history.",
     historyRevert: "Take back this change",
     historyRevertQuestion: "Take back this change for all users?",
     historyLaterStays: (user: string, field: string) => `The later change by ${user} in ${field} stays.`,
@@ -121,7 +122,8 @@ export const de: typeof en = {
     historyRestore: "Diese Version wiederherstellen",
     historyRestoreStep: "Version nach dieser Änderung wiederherstellen",
     historyQuestion: "Diese Version für alle wiederherstellen? Die aktuelle bleibt im Verlauf.",
-    historyStepQuestion: "Diese Änderung behalten und alle späteren für alle zurücknehmen? Die aktuelle Version bleibt im Verlauf.",
+    historyStepQuestion:
+        "Diese Änderung behalten und alle späteren für alle zurücknehmen? Die aktuelle Version bleibt im Verlauf.",
     historyRevert: "Diese Änderung zurücknehmen",
     historyRevertQuestion: "Diese Änderung für alle zurücknehmen?",
     historyLaterStays: (user, field) => `Die spätere Änderung von ${user} in ${field} bleibt.`,
@@ -143,7 +145,8 @@ export const de: typeof en = {
     historyCommentsStay: "Kommentare wurden beibehalten.",
     historyOmitted: (names) => `Bitte prüfen Sie, was nicht genau wiederhergestellt werden konnte: ${names}.`,
     historyGone: "Diese Version ist nicht mehr verfügbar.",
-    historyUncertain: "Der Server hat nicht rechtzeitig geantwortet. Bitte prüfen Sie den Verlauf, bevor Sie es erneut versuchen.",
+    historyUncertain:
+        "Der Server hat nicht rechtzeitig geantwortet. Bitte prüfen Sie den Verlauf, bevor Sie es erneut versuchen.",
     valueQuoted: (text) => `„${text}“`,
     valueYes: "Ja",
     valueNo: "Nein",

@@ -35,7 +35,8 @@ export const de: typeof en = {
     inboxMention: (name) => (name ? `${name} hat Sie erwähnt` : "Sie wurden erwähnt"),
     inboxComment: (name) => (name ? `${name} hat kommentiert` : "Neuer Kommentar"),
     inboxReply: (name) => (name ? `${name} hat geantwortet` : "Neue Antwort"),
-    inboxResolved: (name) => (name ? `${name} hat Ihren Kommentar als erledigt markiert` : "Ihr Kommentar ist erledigt"),
+    inboxResolved: (name) =>
+        name ? `${name} hat Ihren Kommentar als erledigt markiert` : "Ihr Kommentar ist erledigt",
     inboxSuggestion: "Neue Vorschläge",
     inboxDecision: "Über Ihre Vorschläge wurde entschieden",
 };

@@ -22,16 +22,26 @@ type Translation = Partial<AllMessages>;
  *
  * Forms take their errors from here, too. Errors for attributes such as `required` come from the browser, in its own language.
  */
-export const messages: { en: Translation; de: Translation; [language: string]: Translation } = { en: { ...en }, de: { ...de } };
+export const messages: { en: Translation; de: Translation; [language: string]: Translation } = {
+    en: { ...en },
+    de: { ...de },
+};
 
 function withFallbacks(texts: Translation = {}): Translation {
     const isOwn = (key: keyof Messages) => texts[key] !== undefined && texts[key] !== en[key] && texts[key] !== de[key];
     const missing = forms.FALLBACKS.filter(([key, older]) => isOwn(older) && !isOwn(key));
-    return missing.length === 0 ? texts : { ...texts, ...Object.fromEntries(missing.map(([key, older]) => [key, texts[older]])) };
+    return missing.length === 0
+        ? texts
+        : { ...texts, ...Object.fromEntries(missing.map(([key, older]) => [key, texts[older]])) };
 }
 
 export function messagesFor(language: string): Messages {
-    return { ...en, ...withFallbacks(messages.en), ...withFallbacks(messages[language.split("-")[0]!]), ...withFallbacks(messages[language]) };
+    return {
+        ...en,
+        ...withFallbacks(messages.en),
+        ...withFallbacks(messages[language.split("-")[0]!]),
+        ...withFallbacks(messages[language]),
+    };
 }
 
 export function languageOf(element: Element): string {

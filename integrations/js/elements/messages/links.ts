@@ -23,8 +23,10 @@ export const en = {
     linkNoImages: "This text cannot have attached images.",
     linkMarkup: "This change would also change formatting that this editor does not show.",
     linkTemplateTag: (tag: string) => `This change would also change or move the template tag ${tag}`,
-    linkTagEscaped: (tag: string) => `The template tag ${tag} would no longer work at its new place. If you have cut it, Undo puts it back.`,
-    linkTagUnpaired: (tag: string) => `This change would leave ${tag} without the tag that begins its section. Keep that tag, or delete the whole section.`,
+    linkTagEscaped: (tag: string) =>
+        `The template tag ${tag} would no longer work at its new place. If you have cut it, Undo puts it back.`,
+    linkTagUnpaired: (tag: string) =>
+        `This change would leave ${tag} without the tag that begins its section. Keep that tag, or delete the whole section.`,
 };
 
 export const de: typeof en = {
@@ -50,6 +52,8 @@ export const de: typeof en = {
     linkNoImages: "Dieser Text kann keine angehängten Bilder enthalten.",
     linkMarkup: "Diese Änderung würde auch Formatierungen ändern, die dieser Editor nicht anzeigt.",
     linkTemplateTag: (tag) => `Diese Änderung würde auch dieses Tag der Vorlage ändern oder verschieben: ${tag}`,
-    linkTagEscaped: (tag) => `Das Tag ${tag} würde an seiner neuen Stelle nicht mehr wirken. Falls Sie es ausgeschnitten haben, holt „Rückgängig“ es zurück.`,
-    linkTagUnpaired: (tag) => `Nach dieser Änderung fehlte ${tag} das Tag, das seinen Abschnitt beginnt. Behalten Sie dieses Tag, oder löschen Sie den ganzen Abschnitt.`,
+    linkTagEscaped: (tag) =>
+        `Das Tag ${tag} würde an seiner neuen Stelle nicht mehr wirken. Falls Sie es ausgeschnitten haben, holt „Rückgängig“ es zurück.`,
+    linkTagUnpaired: (tag) =>
+        `Nach dieser Änderung fehlte ${tag} das Tag, das seinen Abschnitt beginnt. Behalten Sie dieses Tag, oder löschen Sie den ganzen Abschnitt.`,
 };

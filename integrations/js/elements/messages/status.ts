@@ -43,7 +43,8 @@ export const en = {
     noticeKept: "Your changes are kept on this device.",
     noticeRetrying: "Saving continues as soon as possible.",
     noticeAwaitingSpace: "Saving continues when there is space.",
-    noticeFreeSpace: "Delete documents that you no longer need, or ask your administrator. Deleted pictures and files still take up space in the history.",
+    noticeFreeSpace:
+        "Delete documents that you no longer need, or ask your administrator. Deleted pictures and files still take up space in the history.",
     noticeBlocked: "Your changes can be saved only if you may edit again.",
     noticeDetails: "Details",
     noticeCopy: "Copy",
@@ -57,7 +58,8 @@ export const en = {
     noticeRestored: (name: string) => `${name} was added again`,
     noticeUndo: "Undo",
     noticeUndoRestores: "You can add it again, with the values that it had in this form.",
-    noticeWhoHas: (names: readonly string[]) => (names.length > 1 ? `${new Intl.ListFormat("en").format(names)} have` : `${names[0] ?? "Someone"} has`),
+    noticeWhoHas: (names: readonly string[]) =>
+        names.length > 1 ? `${new Intl.ListFormat("en").format(names)} have` : `${names[0] ?? "Someone"} has`,
     noticeYouHave: "In another window, you have",
     noticeSomething: "what you edited",
     noticeChanged: (whoHas: string, name: string) => `${whoHas} changed ${name}`,
@@ -92,14 +94,16 @@ export const en = {
     reasonPlaceDeleted: "What you were editing was deleted in the meantime.",
     reasonConflict: "The same content was changed elsewhere at the same time.",
     reasonFieldChanged: "The field was changed or removed while you were typing.",
-    reasonEarlyInput: "You entered this while the document was opening, and it could not be applied to the stored value.",
+    reasonEarlyInput:
+        "You entered this while the document was opening, and it could not be applied to the stored value.",
     reasonPageEnded: "The page was closed or reloaded before this was saved.",
     reasonFormEnded: "The field was closed before this was saved.",
     reasonOvertaken: "An earlier change was not saved yet.",
     reasonDependent: "It depends on a change that was not saved.",
     reasonInvalidRow: "The record has invalid values, which must be corrected first.",
     reasonLateWrite: "This value was changed in the meantime.",
-    reasonLateRemoval: "What you removed was edited in the meantime, so it was kept. Remove it again if you still want to.",
+    reasonLateRemoval:
+        "What you removed was edited in the meantime, so it was kept. Remove it again if you still want to.",
     reasonLateMove: "This item or its destination was moved or removed in the meantime.",
     reasonDialogClosed: "Open the dialog again to save what you had entered.",
     reasonLeft: "You left the document before this could be saved.",
@@ -108,10 +112,13 @@ export const en = {
     reasonTabFull: "This tab is full. Do not reload the page before they are saved.",
     reasonTabLost: "The tab was full, so the last changes before the reload are lost.",
     reasonReload: "Reload the page to continue.",
-    reasonFormChanged: "The application is being updated. Reload the page to continue, and again later if this notice returns.",
-    reasonLockedForm: "The record is locked, and was saved by another version of the application. It can be opened after it has been unlocked.",
+    reasonFormChanged:
+        "The application is being updated. Reload the page to continue, and again later if this notice returns.",
+    reasonLockedForm:
+        "The record is locked, and was saved by another version of the application. It can be opened after it has been unlocked.",
     reasonMisfit: "An update of the application changed the form before this could be saved.",
-    reasonEarlierRelease: "The server has an earlier version of the application than this page. If that lasts, copy what you entered, and reload the page.",
+    reasonEarlierRelease:
+        "The server has an earlier version of the application than this page. If that lasts, copy what you entered, and reload the page.",
     reasonSignedOut: "Your session has ended. Please sign in again.",
     reasonInvalidToken: "The server does not accept your login.",
     reasonOtherUser: "Another person has signed in to this browser. Please sign in again.",
@@ -165,7 +172,8 @@ export const de: typeof en = {
     noticeKept: "Ihre Änderungen bleiben auf diesem Gerät.",
     noticeRetrying: "Das Speichern wird so bald wie möglich fortgesetzt.",
     noticeAwaitingSpace: "Das Speichern wird fortgesetzt, sobald Platz frei ist.",
-    noticeFreeSpace: "Löschen Sie nicht mehr benötigte Dokumente, oder wenden Sie sich an Ihre Administration. Gelöschte Bilder und Dateien belegen im Verlauf weiterhin Platz.",
+    noticeFreeSpace:
+        "Löschen Sie nicht mehr benötigte Dokumente, oder wenden Sie sich an Ihre Administration. Gelöschte Bilder und Dateien belegen im Verlauf weiterhin Platz.",
     noticeBlocked: "Ihre Änderungen können erst gespeichert werden, wenn Sie wieder bearbeiten dürfen.",
     noticeDetails: "Details",
     noticeCopy: "Kopieren",
@@ -179,7 +187,8 @@ export const de: typeof en = {
     noticeRestored: (name) => `${name} wurde wieder hinzugefügt`,
     noticeUndo: "Rückgängig",
     noticeUndoRestores: "Sie können die Zeile mit den Werten aus diesem Formular wieder hinzufügen.",
-    noticeWhoHas: (names) => (names.length > 1 ? `${new Intl.ListFormat("de").format(names)} haben` : `${names[0] ?? "Jemand"} hat`),
+    noticeWhoHas: (names) =>
+        names.length > 1 ? `${new Intl.ListFormat("de").format(names)} haben` : `${names[0] ?? "Jemand"} hat`,
     noticeYouHave: "In einem anderen Fenster haben Sie",
     noticeSomething: "den Eintrag",
     noticeChanged: (whoHas, name) => `${whoHas} ${name} geändert`,
@@ -214,14 +223,16 @@ export const de: typeof en = {
     reasonPlaceDeleted: "Was Sie bearbeitet haben, wurde inzwischen gelöscht.",
     reasonConflict: "Derselbe Inhalt wurde gleichzeitig an anderer Stelle geändert.",
     reasonFieldChanged: "Das Feld wurde während Ihrer Eingabe geändert oder entfernt.",
-    reasonEarlyInput: "Sie haben das eingegeben, während das Dokument geöffnet wurde. Es ließ sich nicht auf den gespeicherten Wert anwenden.",
+    reasonEarlyInput:
+        "Sie haben das eingegeben, während das Dokument geöffnet wurde. Es ließ sich nicht auf den gespeicherten Wert anwenden.",
     reasonPageEnded: "Die Seite wurde geschlossen oder neu geladen, bevor das gespeichert war.",
     reasonFormEnded: "Das Feld wurde geschlossen, bevor das gespeichert war.",
     reasonOvertaken: "Eine frühere Änderung war noch nicht gespeichert.",
     reasonDependent: "Es hängt von einer Änderung ab, die nicht gespeichert wurde.",
     reasonInvalidRow: "Der Datensatz hat ungültige Werte, die zuerst korrigiert werden müssen.",
     reasonLateWrite: "Dieser Wert wurde inzwischen geändert.",
-    reasonLateRemoval: "Was Sie entfernt haben, wurde inzwischen bearbeitet, daher bleibt es erhalten. Entfernen Sie es bei Bedarf noch einmal.",
+    reasonLateRemoval:
+        "Was Sie entfernt haben, wurde inzwischen bearbeitet, daher bleibt es erhalten. Entfernen Sie es bei Bedarf noch einmal.",
     reasonLateMove: "Dieser Eintrag oder sein Ziel wurde inzwischen verschoben oder entfernt.",
     reasonDialogClosed: "Öffnen Sie den Dialog erneut, um Ihre Eingaben zu speichern.",
     reasonLeft: "Sie haben das Dokument verlassen, bevor dies gespeichert werden konnte.",
@@ -230,10 +241,13 @@ export const de: typeof en = {
     reasonTabFull: "Dieser Tab ist voll. Laden Sie die Seite nicht neu, bevor sie gespeichert sind.",
     reasonTabLost: "Der Tab war voll. Die letzten Änderungen vor dem Neuladen fehlen.",
     reasonReload: "Laden Sie die Seite neu, um fortzufahren.",
-    reasonFormChanged: "Die Anwendung wird aktualisiert. Laden Sie die Seite neu, um fortzufahren, und später noch einmal, falls dieser Hinweis wieder erscheint.",
-    reasonLockedForm: "Der Datensatz ist gesperrt und wurde mit einer anderen Version der Anwendung gespeichert. Er lässt sich öffnen, sobald er entsperrt ist.",
+    reasonFormChanged:
+        "Die Anwendung wird aktualisiert. Laden Sie die Seite neu, um fortzufahren, und später noch einmal, falls dieser Hinweis wieder erscheint.",
+    reasonLockedForm:
+        "Der Datensatz ist gesperrt und wurde mit einer anderen Version der Anwendung gespeichert. Er lässt sich öffnen, sobald er entsperrt ist.",
     reasonMisfit: "Eine Aktualisierung der Anwendung hat das Formular geändert, bevor dies gespeichert werden konnte.",
-    reasonEarlierRelease: "Der Server hat eine frühere Version der Anwendung als diese Seite. Wenn das so bleibt, kopieren Sie Ihre Eingabe, und laden Sie die Seite neu.",
+    reasonEarlierRelease:
+        "Der Server hat eine frühere Version der Anwendung als diese Seite. Wenn das so bleibt, kopieren Sie Ihre Eingabe, und laden Sie die Seite neu.",
     reasonSignedOut: "Ihre Sitzung ist beendet. Bitte melden Sie sich erneut an.",
     reasonInvalidToken: "Der Server akzeptiert Ihre Anmeldung nicht.",
     reasonOtherUser: "In diesem Browser hat sich eine andere Person angemeldet. Bitte melden Sie sich erneut an.",

@@ -39,7 +39,10 @@ export class Documents {
     waiting: readonly Waiting[] = [];
     inTab: readonly LeftDocument[] = [];
     checking = false;
-    readonly #followed = new Map<DocumentWork, { readonly store: Store<Status>; readonly key: number; readonly stop: Unsubscribe }>();
+    readonly #followed = new Map<
+        DocumentWork,
+        { readonly store: Store<Status>; readonly key: number; readonly stop: Unsubscribe }
+    >();
     #own: DocumentWork | undefined;
     /* The left work whose author is being checked. Undefined until the element has been in the page. */
     #unchecked: Set<DocumentWork> | undefined;
@@ -84,7 +87,9 @@ export class Documents {
         const elements = [...active];
         const covers = (author: Author) => elements.find((each) => belongsTo(author, each.#own)) === this;
         // A draft is unsaved on purpose.
-        const covered = trackedWork().filter((work) => !work.isDraft && !elements.some((each) => each.#own === work) && covers(work));
+        const covered = trackedWork().filter(
+            (work) => !work.isDraft && !elements.some((each) => each.#own === work) && covers(work),
+        );
         const backlogs = [...page.backlogs].filter(covers);
         const tabs = tabBacklogs().filter(covers);
         this.waiting = backlogs.flatMap(({ documents, retry }) => documents.map((each) => ({ ...each, retry })));
@@ -92,7 +97,8 @@ export class Documents {
         this.checking = [...backlogs, ...tabs].some(({ checking }) => checking);
         const wanted = this.#own ? [] : wantedDocuments();
         this.opening = wanted.findLast(({ state }) => "error" in state) ?? wanted.findLast(({ work }) => !work);
-        const main = this.#own ?? (this.opening ? undefined : wanted.findLast(({ work }) => covered.includes(work!))?.work);
+        const main =
+            this.#own ?? (this.opening ? undefined : wanted.findLast(({ work }) => covered.includes(work!))?.work);
         const others = covered.filter((work) => work !== main);
         this.#follow(main ? [main, ...others] : others);
         this.main = main && this.#read(main);
@@ -112,7 +118,10 @@ export class Documents {
         for (const work of works.filter((each) => !this.#followed.has(each))) {
             const store = statusStore(work.document);
             // Only the first listener receives the earlier rejections.
-            const stop = all(work.container && problemsOf(work.container).subscribe(this.changed), store.subscribe(this.changed));
+            const stop = all(
+                work.container && problemsOf(work.container).subscribe(this.changed),
+                store.subscribe(this.changed),
+            );
             this.#followed.set(work, { store, key: keys++, stop });
             countReturned(work);
         }

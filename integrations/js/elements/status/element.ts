@@ -47,7 +47,11 @@ type State = keyof typeof ICONS;
 class Lasting {
     #timer: ReturnType<typeof setTimeout> | undefined;
 
-    constructor(private readonly millis: number, private readonly changed: () => void, private reached: boolean) {}
+    constructor(
+        private readonly millis: number,
+        private readonly changed: () => void,
+        private reached: boolean,
+    ) {}
 
     check(condition: boolean): boolean {
         if (!condition) {
@@ -63,7 +67,8 @@ class Lasting {
     }
 }
 
-const listOf = (names: readonly string[]) => [...names.slice(0, MAX_NAMES), ...names.length > MAX_NAMES ? ["…"] : []].join(", ");
+const listOf = (names: readonly string[]) =>
+    [...names.slice(0, MAX_NAMES), ...(names.length > MAX_NAMES ? ["…"] : [])].join(", ");
 
 /* Returns what limits a user who may still edit something. */
 function limitOf(container: Container, texts: Messages): string {
@@ -86,7 +91,9 @@ function limitOf(container: Container, texts: Messages): string {
         return texts.statusCommentsOnly;
     }
     // Unlike the controls of a form, an editor looks the same when it accepts no input.
-    const readOnly = parts.filter((part) => !editable.includes(part) && "getText" in Object(container.initialObjects[part]));
+    const readOnly = parts.filter(
+        (part) => !editable.includes(part) && "getText" in Object(container.initialObjects[part]),
+    );
     return readOnly.length > 0 ? texts.statusTextsReadOnly(listOf(readOnly.map(inWords))) : "";
 }
 
@@ -94,7 +101,8 @@ function limitOf(container: Container, texts: Messages): string {
 const waits = ({ work }: Covered) => work.pieces.some(({ sendable }) => sendable);
 
 /* The status also knows whether the write of the last edit has ended. */
-const isStored = ({ work, status }: Covered) => (status.stored || work.closed) && work.pieces.every(({ sendable, stored }) => stored || !sendable);
+const isStored = ({ work, status }: Covered) =>
+    (status.stored || work.closed) && work.pieces.every(({ sendable, stored }) => stored || !sendable);
 
 /** The element `thalweg-status`. */
 export class StatusElement extends BaseElement implements StatusProperties {
@@ -120,7 +128,9 @@ export class StatusElement extends BaseElement implements StatusProperties {
     protected subscribe(): Unsubscribe {
         // A page that htmx restores has copies of the earlier children.
         setChildren(this, [this.#line, this.#announcement]);
-        return all(this.#documents.subscribe(this.container && workOf(this.container)), watchPresses(), () => this.#notices.hide());
+        return all(this.#documents.subscribe(this.container && workOf(this.container)), watchPresses(), () =>
+            this.#notices.hide(),
+        );
     }
 
     protected override prepare(): void {
@@ -135,25 +145,51 @@ export class StatusElement extends BaseElement implements StatusProperties {
         const { texts } = this;
         const { main, others, opening, waiting, inTab } = this.#documents;
         const checked = others.filter((each) => !this.#documents.isUnchecked(each));
-        const notices: Notice[] = [...opening ? openingNotice(opening, texts) : [], ...[...main ? [main] : [], ...checked].flatMap((each) =>
-            noticesOf(each, each === main, texts, this.describe).map((notice) =>
-                ({ ...notice, key: `${each.key} ${notice.key}`, document: each === main ? undefined : this.#nameOf(each.work) })))];
-        const [state, text] = this.#stateOf(texts, notices.some(({ dismiss, saved }) => dismiss && !saved));
+        const notices: Notice[] = [
+            ...(opening ? openingNotice(opening, texts) : []),
+            ...[...(main ? [main] : []), ...checked].flatMap((each) =>
+                noticesOf(each, each === main, texts, this.describe).map((notice) => ({
+                    ...notice,
+                    key: `${each.key} ${notice.key}`,
+                    document: each === main ? undefined : this.#nameOf(each.work),
+                })),
+            ),
+        ];
+        const [state, text] = this.#stateOf(
+            texts,
+            notices.some(({ dismiss, saved }) => dismiss && !saved),
+        );
         // Without a connection, the state explains why they wait.
-        notices.push(...[...waiting, ...inTab].filter(({ due }) => !due && state !== "offline")
-            .map((each) => ({ ..."tab" in each ? tabNotice(each, texts) : waitingNotice(each, texts), document: this.#nameOf(each) })));
+        notices.push(
+            ...[...waiting, ...inTab]
+                .filter(({ due }) => !due && state !== "offline")
+                .map((each) => ({
+                    ...("tab" in each ? tabNotice(each, texts) : waitingNotice(each, texts)),
+                    document: this.#nameOf(each),
+                })),
+        );
         // Edits that are on their way need no place in the tab.
         if (state !== "saving" && isTabFull()) {
             notices.push({ key: "full", title: texts.noticeWaiting, text: texts.reasonTabFull, words: [] });
         }
         const limit = main?.work.container ? limitOf(main.work.container, texts) : "";
-        const names = [...new Set([...checked.map(({ work }) => work).filter(({ unsaved }) => unsaved), ...waiting, ...inTab].flatMap((each) => this.#nameOf(each) ?? []))];
+        const names = [
+            ...new Set(
+                [...checked.map(({ work }) => work).filter(({ unsaved }) => unsaved), ...waiting, ...inTab].flatMap(
+                    (each) => this.#nameOf(each) ?? [],
+                ),
+            ),
+        ];
         const elsewhere = this.#elsewhere.check(names.length > 0);
         setText(this.#text, text);
         setText(this.#limit, limit);
         setText(this.#names, texts.statusElsewhere(listOf(names)));
-        setChildren(this.#line, [state === this.#state ? this.#line.firstElementChild! : icon(ICONS[state]), this.#text, limit !== "" && this.#limit,
-            elsewhere && this.#names]);
+        setChildren(this.#line, [
+            state === this.#state ? this.#line.firstElementChild! : icon(ICONS[state]),
+            this.#text,
+            limit !== "" && this.#limit,
+            elsewhere && this.#names,
+        ]);
         this.#state = state;
         setAttributes(this, { "data-thalweg-state": state });
         setText(this.#announcement, state === "offline" ? texts.statusOffline : "");
@@ -162,31 +198,42 @@ export class StatusElement extends BaseElement implements StatusProperties {
 
     #nameOf({ id }: { readonly id: string | undefined }): string | undefined {
         const titleOf = (each: string) => this.titleOf?.(each) || each;
-        return id?.startsWith(INTERNAL) ? `${this.texts.internalThread} · ${titleOf(id.slice(INTERNAL.length))}` : id && titleOf(id);
+        return id?.startsWith(INTERNAL)
+            ? `${this.texts.internalThread} · ${titleOf(id.slice(INTERNAL.length))}`
+            : id && titleOf(id);
     }
 
     /* The connection and the rights are those of the main document, but the work is that of all. */
     #stateOf(texts: Messages, failed: boolean): [State, string] {
         const { main, others, opening, inTab } = this.#documents;
-        const waiting = [...main ? [main] : [], ...others].filter(waits);
+        const waiting = [...(main ? [main] : []), ...others].filter(waits);
         const failure = opening && "error" in opening.state ? opening.state : undefined;
-        const { connectionState, readOnly, locked, deferred, full }: Partial<Status> = main?.status
-            ?? { connectionState: failure ? "disconnected" : waiting.find(({ work }) => !work.closed)?.status.connectionState ?? "connected" };
+        const { connectionState, readOnly, locked, deferred, full }: Partial<Status> = main?.status ?? {
+            connectionState: failure
+                ? "disconnected"
+                : (waiting.find(({ work }) => !work.closed)?.status.connectionState ?? "connected"),
+        };
         const unsaved = waiting.length + this.#documents.waiting.length + inTab.length > 0;
         const stored = waiting.every(isStored) && inTab.length === 0;
-        const sending = waiting.filter((each) => each === main || each.status.connectionState === "connected" && !each.status.readOnly && !each.status.full);
+        const sending = waiting.filter(
+            (each) =>
+                each === main ||
+                (each.status.connectionState === "connected" && !each.status.readOnly && !each.status.full),
+        );
         const dirty = sending.some(({ status }) => status.dirty);
         const uploading = sending.some(({ work }) => work.uploading);
-        const deferring = deferred !== undefined || full?.waiting === true && full.quota === "storage";
+        const deferring = deferred !== undefined || (full?.waiting === true && full.quota === "storage");
         // Each attempt to send a deferred edit ends the connection.
-        const offline = this.#offline.check(!deferring && (connectionState === "disconnected" || connectionState === "connecting"));
+        const offline = this.#offline.check(
+            !deferring && (connectionState === "disconnected" || connectionState === "connecting"),
+        );
         const idle = this.#idle.check(!dirty);
         const unstored = this.#unstored.check(!stored);
         const kept = this.#stored.check(stored);
         if (failure && !isTemporary(failure.error)) {
             return ["closed", texts.statusNotOpened];
         }
-        if (!main && !offline && (opening || !unsaved && !failed)) {
+        if (!main && !offline && (opening || (!unsaved && !failed))) {
             return opening || !page.opensOnDemand ? ["connecting", texts.statusConnecting] : ["idle", ""];
         }
         if (connectionState === "closed") {
@@ -197,26 +244,39 @@ export class StatusElement extends BaseElement implements StatusProperties {
         }
         if (offline) {
             // A store needs a moment for each edit.
-            return ["offline", isUnattended() ? texts.statusPaused
-                : unstored ? texts.statusOfflineUnsaved : unsaved && kept ? texts.statusOfflineStored : texts.statusOffline];
+            return [
+                "offline",
+                isUnattended()
+                    ? texts.statusPaused
+                    : unstored
+                      ? texts.statusOfflineUnsaved
+                      : unsaved && kept
+                        ? texts.statusOfflineStored
+                        : texts.statusOffline,
+            ];
         }
         if (readOnly) {
             return locked ? ["locked", texts.statusLocked] : ["read-only", texts.statusReadOnly];
         }
-        if (deferring || unsaved && !dirty && !uploading) {
+        if (deferring || (unsaved && !dirty && !uploading)) {
             return ["unsaved", texts.statusUnsaved];
         }
         if (unsaved || !idle) {
             return ["saving", uploading ? texts.statusUploading : texts.statusSaving];
         }
         const displays = main && displaysOf(main.work.link);
-        if (main && outdatedForms.has(main.work.link) || displays?.otherFormats.size) {
+        if ((main && outdatedForms.has(main.work.link)) || displays?.otherFormats.size) {
             return ["closed", texts.statusReload];
         }
         if (failed) {
             return ["failed", texts.statusIncomplete];
         }
-        const checking = this.#documents.checking || displays?.forms?.unsaved.isRestoring || others.some((each) => this.#documents.isUnchecked(each));
-        return connectionState === "connected" && !checking ? ["saved", texts.statusSaved] : ["connecting", texts.statusConnecting];
+        const checking =
+            this.#documents.checking ||
+            displays?.forms?.unsaved.isRestoring ||
+            others.some((each) => this.#documents.isUnchecked(each));
+        return connectionState === "connected" && !checking
+            ? ["saved", texts.statusSaved]
+            : ["connecting", texts.statusConnecting];
     }
 }

@@ -36,18 +36,37 @@ export function removalNotices(container: Container, texts: Messages): Notice[] 
 }
 
 /** Returns a simple value as a user reads it. */
-export const inText = (value: unknown, texts: Messages) => (value === true ? texts.valueYes : value === false ? texts.valueNo : String(value ?? "") || "–");
+export const inText = (value: unknown, texts: Messages) =>
+    value === true ? texts.valueYes : value === false ? texts.valueNo : String(value ?? "") || "–";
 
 /* Returns the values at a place that controls of this page stand for, with their labels. */
-function fieldsAt(container: Container, part: string, path: EditPlace["path"], value: unknown, texts: Messages): Words[] {
+function fieldsAt(
+    container: Container,
+    part: string,
+    path: EditPlace["path"],
+    value: unknown,
+    texts: Messages,
+): Words[] {
     const [controls] = controlsOf(container, part, path.filter((key) => typeof key === "string").join("."));
-    const members = Object.entries(typeof value === "object" ? value ?? {} : {});
+    const members = Object.entries(typeof value === "object" ? (value ?? {}) : {});
     if (!controls || path.length === 0) {
-        return members.flatMap(([key, member]) => fieldsAt(container, part, [...path, Array.isArray(value) ? 0 : key], member, texts));
+        return members.flatMap(([key, member]) =>
+            fieldsAt(container, part, [...path, Array.isArray(value) ? 0 : key], member, texts),
+        );
     }
     const { label = inWords(path.findLast((key) => typeof key === "string") ?? ""), secret } = originOf(controls);
-    const shown = (each: unknown) => typeof each !== "boolean" && choiceIn(controls, String(each)) || inText(each, texts);
-    return [{ label, text: secret ? "•••" : members.length > 0 ? members.map(([, each]) => shown(each)).join(", ") : shown(value) }];
+    const shown = (each: unknown) =>
+        (typeof each !== "boolean" && choiceIn(controls, String(each))) || inText(each, texts);
+    return [
+        {
+            label,
+            text: secret
+                ? "•••"
+                : members.length > 0
+                  ? members.map(([, each]) => shown(each)).join(", ")
+                  : shown(value),
+        },
+    ];
 }
 
 /** Returns the values in returned work that forms have, with their labels, and the rest of that work. */
@@ -56,17 +75,26 @@ export function splitFields(container: Container, work: Work, texts: Messages): 
     const found = new Map<EditPlace, Words[]>();
     for (const place of displaysOf(container).forms ? edits.flatMap((edit) => placesOf(document, edit)) : []) {
         const { action, part, path, value } = place;
-        const isWrite = action === "set" || (typeof path.at(-1) === "string" ? action === "remove" : action === "insert" && place.identifiers);
+        const isWrite =
+            action === "set" ||
+            (typeof path.at(-1) === "string" ? action === "remove" : action === "insert" && place.identifiers);
         const fields = part !== undefined && isWrite ? fieldsAt(container, part, path, value, texts) : [];
         if (fields.length > 0) {
             found.set(place, fields);
         }
     }
     const words = lastOf([...found.keys()]).flatMap((place) => {
-        const part = document.initialObjects[place.part!] as unknown as { structure?: Partial<SharedTree> } & Partial<SharedTree> | undefined;
+        const part = document.initialObjects[place.part!] as unknown as
+            | ({ structure?: Partial<SharedTree> } & Partial<SharedTree>)
+            | undefined;
         const row = place.path.findLastIndex((key) => typeof key === "number") + 1;
-        const title = row > 0 && !place.inexact ? titleOf(valuesAlong((part?.structure ?? part)?.view?.().root, place)[row]) : undefined;
-        return found.get(place)!.map(({ label, text }) => ({ label: [title !== text && title, label].filter(Boolean).join(": "), text }));
+        const title =
+            row > 0 && !place.inexact
+                ? titleOf(valuesAlong((part?.structure ?? part)?.view?.().root, place)[row])
+                : undefined;
+        return found
+            .get(place)!
+            .map(({ label, text }) => ({ label: [title !== text && title, label].filter(Boolean).join(": "), text }));
     });
     return [words, found.size > 0 ? without(work, (place) => found.has(place)) : work];
 }
@@ -74,8 +102,14 @@ export function splitFields(container: Container, work: Work, texts: Messages): 
 /** Returns the value of an edit that does not fit a changed form. Only the edit tells what it was, and for which field. */
 export function wordsOfMisfit(document: Container, edit: UnsentEdit, texts: Messages): Words {
     const { path = [], value } = placesOf(document, edit).at(-1) ?? {};
-    const text = wordsOf([{ document, edits: [edit] }]).map((each) => each.text).join("\n").trim();
-    return { label: inWords(path.findLast((key) => typeof key === "string") ?? ""), text: text || inText(typeof value === "boolean" ? value : "", texts) };
+    const text = wordsOf([{ document, edits: [edit] }])
+        .map((each) => each.text)
+        .join("\n")
+        .trim();
+    return {
+        label: inWords(path.findLast((key) => typeof key === "string") ?? ""),
+        text: text || inText(typeof value === "boolean" ? value : "", texts),
+    };
 }
 
 /** A field of a form whose value the service lacks. */
@@ -94,21 +128,33 @@ interface UnsavedField {
 function unsavedFields(container: Container): UnsavedField[] {
     const { fields = [], pending, unsaved } = displaysOf(container).forms ?? {};
     const edits = container.unsentEdits;
-    const waiting = [...unsaved?.waiting ?? []].filter(({ secret, text }) => !secret && text.trim() !== "");
-    return [...fields].filter((field) => field.string === undefined).flatMap<UnsavedField>((field) => {
-        const { name, controls, typed, scope: { source } } = field;
-        const slot = source.slot(name);
-        const value = slot?.get();
-        const row = pending!.of("row", source.value);
-        const isSent = value !== undefined && edits.some(({ id }) => row?.ids.includes(id)) || Boolean(pending!.of("field", field)?.among(edits).length);
-        return !slot || !typed && !isSent || field.checkSecret() ? [] : {
-            name,
-            label: originOf(controls).label,
-            row: /^\d+$/.test(String(source.path(false).at(-1))) ? source.value : undefined,
-            words: typed ? field.kept().text : field.words(),
-            sent: isSent ? (Array.isArray(value) ? Array.from(value) : value) : undefined,
-        };
-    }).concat(waiting.map(({ name, label, text, words = text }) => ({ name, label, words })));
+    const waiting = [...(unsaved?.waiting ?? [])].filter(({ secret, text }) => !secret && text.trim() !== "");
+    return [...fields]
+        .filter((field) => field.string === undefined)
+        .flatMap<UnsavedField>((field) => {
+            const {
+                name,
+                controls,
+                typed,
+                scope: { source },
+            } = field;
+            const slot = source.slot(name);
+            const value = slot?.get();
+            const row = pending!.of("row", source.value);
+            const isSent =
+                (value !== undefined && edits.some(({ id }) => row?.ids.includes(id))) ||
+                Boolean(pending!.of("field", field)?.among(edits).length);
+            return !slot || (!typed && !isSent) || field.checkSecret()
+                ? []
+                : {
+                      name,
+                      label: originOf(controls).label,
+                      row: /^\d+$/.test(String(source.path(false).at(-1))) ? source.value : undefined,
+                      words: typed ? field.kept().text : field.words(),
+                      sent: isSent ? (Array.isArray(value) ? Array.from(value) : value) : undefined,
+                  };
+        })
+        .concat(waiting.map(({ name, label, text, words = text }) => ({ name, label, words })));
 }
 
 /** Returns the unsaved values of a document: those of forms with their labels, and all others. */
@@ -120,7 +166,9 @@ export function unsavedWords(container: Container, texts: Messages): readonly [l
     }));
     const values = fields.flatMap(({ sent }) => sent ?? []);
     const others = wordsOf([{ document: container, edits: container.unsentEdits }]).flatMap((each) => {
-        const text = values.reduce<string>((rest, value) => rest.replace(`\n${String(value)}\n`, "\n"), `\n${each.text}\n`).trim();
+        const text = values
+            .reduce<string>((rest, value) => rest.replace(`\n${String(value)}\n`, "\n"), `\n${each.text}\n`)
+            .trim();
         return text === "" && each.text !== "" ? [] : { ...each, text };
     });
     return [labelled, others];

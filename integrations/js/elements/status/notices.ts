@@ -50,22 +50,52 @@ class Card {
     readonly #main = button("", () => void this.#act(), "", false);
     readonly #offer = button("", () => (this.notice.offer?.run(), this.changed()), "primary", false);
     /* A notice that cannot be dismissed must not cover the page for as long as its cause lasts. */
-    readonly #fold = button(icon("M4 6l4 4 4-4"), () => {
-        this.#text.hidden = !this.#text.hidden;
-        this.changed();
-    }, "quiet square");
+    readonly #fold = button(
+        icon("M4 6l4 4 4-4"),
+        () => {
+            this.#text.hidden = !this.#text.hidden;
+            this.changed();
+        },
+        "quiet square",
+    );
     #state: "idle" | "asking" | "copied" | "failed" = "idle";
     #shownWords: readonly Words[] = [];
 
-    constructor(public notice: Notice, private readonly changed: () => void) {}
+    constructor(
+        public notice: Notice,
+        private readonly changed: () => void,
+    ) {}
 
     render(texts: Messages): void {
-        const { title, document: name, text, words, dismiss, discard, reload, retry, offer, dismissLabel = texts.noticeDismiss } = this.notice;
+        const {
+            title,
+            document: name,
+            text,
+            words,
+            dismiss,
+            discard,
+            reload,
+            retry,
+            offer,
+            dismissLabel = texts.noticeDismiss,
+        } = this.notice;
         if (!same(words, this.#shownWords)) {
             [this.#shownWords, this.#state] = [words, "idle"];
-            setChildren(this.#words, words.map(({ file, label = file && ((file as Partial<File>).name || texts.noticeFile), text: entered }) =>
-                h("div", "", {}, !!label && h("div", "muted", { dir: "auto" }, label),
-                    file ? button(texts.noticeDownload, () => download(file, label!)) : h("div", "", { dir: "auto" }, entered))));
+            setChildren(
+                this.#words,
+                words.map(
+                    ({ file, label = file && ((file as Partial<File>).name || texts.noticeFile), text: entered }) =>
+                        h(
+                            "div",
+                            "",
+                            {},
+                            !!label && h("div", "muted", { dir: "auto" }, label),
+                            file
+                                ? button(texts.noticeDownload, () => download(file, label!))
+                                : h("div", "", { dir: "auto" }, entered),
+                        ),
+                ),
+            );
         }
         const asking = this.#state === "asking";
         setText(this.#title, title);
@@ -76,16 +106,29 @@ class Card {
         setText(this.#copy, this.#state === "copied" ? texts.noticeCopied : texts.noticeCopy);
         setText(this.#offer, offer?.label ?? "");
         setText(this.#cancel, texts.cancel);
-        setText(this.#main, dismiss ? dismissLabel : discard ? texts.noticeDiscard : retry ? texts.noticeRetry : texts.noticeReload);
+        setText(
+            this.#main,
+            dismiss ? dismissLabel : discard ? texts.noticeDiscard : retry ? texts.noticeRetry : texts.noticeReload,
+        );
         this.#main.classList.toggle("thalweg-danger", asking);
         setAttributes(this.#words, { "aria-label": texts.noticeWork });
         // Cancel takes the place of Discard, so that a double click discards nothing.
-        setChildren(this.#actions, [(asking || this.#state === "failed") && this.#question, !asking && words.some((each) => each.text) && this.#copy,
-            offer && this.#offer, (dismiss ?? discard ?? retry ?? reload) && this.#main, asking && this.#cancel]);
+        setChildren(this.#actions, [
+            (asking || this.#state === "failed") && this.#question,
+            !asking && words.some((each) => each.text) && this.#copy,
+            offer && this.#offer,
+            (dismiss ?? discard ?? retry ?? reload) && this.#main,
+            asking && this.#cancel,
+        ]);
         const open = !this.#text.hidden;
         setAttributes(this.#fold, { "aria-label": texts.noticeDetails, "aria-expanded": String(open) });
-        setChildren(this.element, [this.#icon, this.#message, !dismiss && this.#fold,
-            open && words.length > 0 && this.#words, open && this.#actions.hasChildNodes() && this.#actions]);
+        setChildren(this.element, [
+            this.#icon,
+            this.#message,
+            !dismiss && this.#fold,
+            open && words.length > 0 && this.#words,
+            open && this.#actions.hasChildNodes() && this.#actions,
+        ]);
     }
 
     #ask(asking: boolean): void {
@@ -111,7 +154,12 @@ class Card {
 
     async #copyWords(): Promise<void> {
         try {
-            await navigator.clipboard.writeText(this.notice.words.filter(({ file }) => !file).map(({ text }) => text).join("\n"));
+            await navigator.clipboard.writeText(
+                this.notice.words
+                    .filter(({ file }) => !file)
+                    .map(({ text }) => text)
+                    .join("\n"),
+            );
             this.#state = "copied";
             this.changed();
         } catch {
@@ -128,7 +176,10 @@ export class Notices {
     #cards = new Map<string, Card>();
     #previousFocus: HTMLElement | undefined;
 
-    constructor(private readonly owner: HTMLElement, private readonly changed: () => void) {
+    constructor(
+        private readonly owner: HTMLElement,
+        private readonly changed: () => void,
+    ) {
         this.#element.addEventListener("focusin", ({ relatedTarget: from }) => {
             if (from instanceof HTMLElement && !this.#element.contains(from)) {
                 this.#previousFocus = from;
@@ -139,13 +190,25 @@ export class Notices {
     show(notices: readonly Notice[], texts: Messages): void {
         const element = this.#element;
         const hadFocus = element.matches(":focus-within");
-        this.#cards = new Map(notices.map((notice) => [notice.key, Object.assign(this.#cards.get(notice.key) ?? new Card(notice, this.changed), { notice })]));
+        this.#cards = new Map(
+            notices.map((notice) => [
+                notice.key,
+                Object.assign(this.#cards.get(notice.key) ?? new Card(notice, this.changed), { notice }),
+            ]),
+        );
         this.#cards.forEach((card) => card.render(texts));
         setAttributes(element, { "aria-label": texts.notices });
-        setChildren(element, [...this.#cards.values()].map((card) => card.element));
+        setChildren(
+            element,
+            [...this.#cards.values()].map((card) => card.element),
+        );
         if (notices.length > 0) {
             this.#place();
-            this.#dialogs.observe(this.owner.ownerDocument, { subtree: true, childList: true, attributeFilter: ["open"] });
+            this.#dialogs.observe(this.owner.ownerDocument, {
+                subtree: true,
+                childList: true,
+                attributeFilter: ["open"],
+            });
         } else {
             this.hide();
         }
@@ -162,7 +225,9 @@ export class Notices {
     /* A modal dialog makes the rest of the page inert, and a header with a filter or a transform would confine a fixed element. */
     #place(): void {
         const element = this.#element;
-        const dialog = [...this.owner.ownerDocument.getElementsByTagName("dialog")].findLast((each) => each.open && each.matches(":modal"));
+        const dialog = [...this.owner.ownerDocument.getElementsByTagName("dialog")].findLast(
+            (each) => each.open && each.matches(":modal"),
+        );
         const parent = dialog && !dialog.contains(this.owner) ? dialog : this.owner;
         if (element.parentNode !== parent) {
             element.popover = null;

@@ -37,20 +37,32 @@ export function problemsOf(container: Container): Problems {
 }
 
 /** Returns why a document was closed or cannot be opened, if the user's login or access is the cause. */
-export function closingText({ status, key, sentence = "" }: Omit<NonNullable<Status["closed"]>, "reason">, texts: Messages): string | undefined {
+export function closingText(
+    { status, key, sentence = "" }: Omit<NonNullable<Status["closed"]>, "reason">,
+    texts: Messages,
+): string | undefined {
     // The starter words this for users if a linked row is missing or unreadable.
     if (status === 403 && key?.startsWith("link")) {
         return linkReason({ reason: sentence, key }, texts) ?? `${sentence}.`;
     }
     // Deleting a document also revokes its tokens, so the status does not tell which has happened.
-    return status === 403 || status === 404 ? texts.reasonNoAccess
-        : status !== 401 ? undefined : key === "reasonOtherUser" ? texts.reasonOtherUser : texts.reasonSignedOut;
+    return status === 403 || status === 404
+        ? texts.reasonNoAccess
+        : status !== 401
+          ? undefined
+          : key === "reasonOtherUser"
+            ? texts.reasonOtherUser
+            : texts.reasonSignedOut;
 }
 
 /** Returns the notice for a document that an error has closed. A local-first one has no container. */
-export function closedNotice({ closed, dirty, connectionState }: Status, texts: Messages, container?: Container): Notice & { readonly kept: boolean } | false {
+export function closedNotice(
+    { closed, dirty, connectionState }: Status,
+    texts: Messages,
+    container?: Container,
+): (Notice & { readonly kept: boolean }) | false {
     const status = closed?.status ?? 0;
-    if (connectionState !== "closed" || status < 400 && !dirty) {
+    if (connectionState !== "closed" || (status < 400 && !dirty)) {
         return false;
     }
     const kept = dirty && status === 401 && container !== undefined && workOf(container).storeWorks;
@@ -58,7 +70,9 @@ export function closedNotice({ closed, dirty, connectionState }: Status, texts: 
     return {
         key: "closed",
         title: texts.noticeClosed,
-        text: ((closed && closingText(closed, texts)) ?? texts.reasonReload) + (kept ? ` ${texts.noticeKept}` : labelled.length > 0 ? ` ${texts.formReturned}` : ""),
+        text:
+            ((closed && closingText(closed, texts)) ?? texts.reasonReload) +
+            (kept ? ` ${texts.noticeKept}` : labelled.length > 0 ? ` ${texts.formReturned}` : ""),
         words: [...labelled, ...others],
         reload: status !== 403 && status !== 404,
         kept,
@@ -73,14 +87,21 @@ export function quotaNotice({ full, deferred, unsaved }: Status, texts: Messages
         const text = `${storageFull} ${texts.noticeAwaitingSpace} ${texts.noticeDiscardFiles}`;
         return { key: "files", title: texts.noticeFilesWaiting, text, words: [], discard: full.discardUploads };
     }
-    return full?.waiting === true && {
-        key: "quota",
-        title: unsaved ? texts.noticeWaiting : texts.statusOffline,
-        text: { storage: storageFull, documents: texts.reasonDocumentsFull, connections: texts.reasonConnectionsFull }[full.quota]
-            + (unsaved ? ` ${full.quota === "storage" ? texts.noticeAwaitingSpace : texts.noticeRetrying}` : ""),
-        words: [],
-        discard: deferred?.discard,
-    };
+    return (
+        full?.waiting === true && {
+            key: "quota",
+            title: unsaved ? texts.noticeWaiting : texts.statusOffline,
+            text:
+                {
+                    storage: storageFull,
+                    documents: texts.reasonDocumentsFull,
+                    connections: texts.reasonConnectionsFull,
+                }[full.quota] +
+                (unsaved ? ` ${full.quota === "storage" ? texts.noticeAwaitingSpace : texts.noticeRetrying}` : ""),
+            words: [],
+            discard: deferred?.discard,
+        }
+    );
 }
 
 /** The rejections and the returned work of a container. */
@@ -128,24 +149,34 @@ class Problems {
         this.#uploadDismissed &&= full !== undefined;
         this.#suspended &&= connectionState === "disconnected" || connectionState === "connecting";
         // For 0.1.0: its deferrals have no keys. None has the text of a rule.
-        this.#watchRelease(deferred !== undefined && reasonKeyOf({ ...deferred, unlabelled: true }) === "reasonEarlierRelease");
+        this.#watchRelease(
+            deferred !== undefined && reasonKeyOf({ ...deferred, unlabelled: true }) === "reasonEarlierRelease",
+        );
         // A draft is read-only while it is being merged.
-        this.#blocked = readOnly && dirty && connectionState !== "closed" && !("merge" in container)
-            ? this.#blocked ?? { document: container, edits: container.unsentEdits } : undefined;
+        this.#blocked =
+            readOnly && dirty && connectionState !== "closed" && !("merge" in container)
+                ? (this.#blocked ?? { document: container, edits: container.unsentEdits })
+                : undefined;
         // A late write is shown as returned work, unless a form takes that over.
-        const isUnshown = ({ edits, code }: RejectedEdit) => code !== LATE_WRITE && !edits.some((edit) => markOf(container, edit));
+        const isUnshown = ({ edits, code }: RejectedEdit) =>
+            code !== LATE_WRITE && !edits.some((edit) => markOf(container, edit));
         for (const rejected of this.#arrived.splice(0).filter(isUnshown)) {
             if (reasonKeyOf(rejected)) {
                 console.warn(`Thalweg: ${rejected.reason}`);
             }
             // A draft keeps its edits, so no work follows.
             this.#rejected.set(rejected, "merge" in container);
-            setTimeout(() => this.#rejected.has(rejected) && (this.#rejected.set(rejected, true), pageChanged()), LISTING_MILLIS);
+            setTimeout(
+                () => this.#rejected.has(rejected) && (this.#rejected.set(rejected, true), pageChanged()),
+                LISTING_MILLIS,
+            );
         }
         const items = this.#work.flatMap((work) => work.items);
-        const listed = new Set(this.#rejected.size > 0 ? this.#work.flatMap(({ edits }) => edits.map(({ id }) => id)) : []);
+        const listed = new Set(
+            this.#rejected.size > 0 ? this.#work.flatMap(({ edits }) => edits.map(({ id }) => id)) : [],
+        );
         for (const rejected of this.#rejected.keys()) {
-            if (!container.dirty && !("merge" in container) || rejected.edits.some(({ id }) => listed.has(id))) {
+            if ((!container.dirty && !("merge" in container)) || rejected.edits.some(({ id }) => listed.has(id))) {
                 this.#rejected.delete(rejected);
             }
         }
@@ -174,23 +205,32 @@ class Problems {
     notices(status: Status, texts: Messages, describe: StatusProperties["describe"]): (Notice | false)[] {
         const { returnedValues = [], full } = status;
         const explain: Explain = (problem, wording) => {
-            const reason = wording ?? (problem.code === INVALID_ROW ? this.#invalidRow(problem, texts) : plainReason(problem, texts));
+            const reason =
+                wording ??
+                (problem.code === INVALID_ROW ? this.#invalidRow(problem, texts) : plainReason(problem, texts));
             const { code, key, arguments: values } = problem;
-            return describe?.({ reason, code, ...key !== undefined && { key, arguments: values } }) ?? reason;
+            return describe?.({ reason, code, ...(key !== undefined && { key, arguments: values }) }) ?? reason;
         };
         return [
             this.#suspended && { key: "suspended", title: texts.statusOffline, text: texts.reasonSuspended, words: [] },
             // A form that is blocked has this notice already.
-            !outdatedForms.has(this.container) && this.#needsReload()
-                && { key: "outdated", title: texts.noticeFormChanged, text: texts.reasonFormChanged, words: [], reload: true },
+            !outdatedForms.has(this.container) &&
+                this.#needsReload() && {
+                    key: "outdated",
+                    title: texts.noticeFormChanged,
+                    text: texts.reasonFormChanged,
+                    words: [],
+                    reload: true,
+                },
             this.#waiting(status, texts),
-            full?.waiting === false && !this.#uploadDismissed && {
-                key: "upload",
-                title: texts.noticeNotUploaded,
-                text: `${texts.reasonStorageFull} ${texts.noticeFreeSpace}`,
-                words: [],
-                dismiss: () => (this.#uploadDismissed = true),
-            },
+            full?.waiting === false &&
+                !this.#uploadDismissed && {
+                    key: "upload",
+                    title: texts.noticeNotUploaded,
+                    text: `${texts.reasonStorageFull} ${texts.noticeFreeSpace}`,
+                    words: [],
+                    dismiss: () => (this.#uploadDismissed = true),
+                },
             ...this.#returned(texts, explain),
             ...this.#values(returnedValues, texts),
         ];
@@ -201,28 +241,36 @@ class Problems {
     }
 
     #invalidRow(problem: Problem, texts: Messages): string {
-        const violations = violationsOf(problem).map(({ path, reason }) => (path === "" ? reason : `${this.#labelOf(path)}: ${reason}`));
+        const violations = violationsOf(problem).map(({ path, reason }) =>
+            path === "" ? reason : `${this.#labelOf(path)}: ${reason}`,
+        );
         // Only the sentence names an attribute that the form lacks.
         return `${texts.reasonInvalidRow} ${violationsOf(problem).every(({ path }) => path !== "") ? violations.join("; ") : problem.reason}`;
     }
 
     #labelOf(path: string): string {
         const name = path.replaceAll(/\.\d+(?=\.)/g, "");
-        const [controls] = Object.keys(this.container.initialObjects).flatMap((part) => controlsOf(this.container, part, name));
-        return controls && originOf(controls).label || inWords(name);
+        const [controls] = Object.keys(this.container.initialObjects).flatMap((part) =>
+            controlsOf(this.container, part, name),
+        );
+        return (controls && originOf(controls).label) || inWords(name);
     }
 
     /* Returns one notice for each cause. */
     #values(values: readonly ReturnedValue[], texts: Messages): Notice[] {
         const isLeft = !workOf(this.container).shown;
-        const causeOf = ({ awaitsDialog, cause }: ReturnedValue) => (isLeft ? "reasonLeft" : awaitsDialog ? "reasonDialogClosed" : cause ?? "reasonFieldChanged");
+        const causeOf = ({ awaitsDialog, cause }: ReturnedValue) =>
+            isLeft ? "reasonLeft" : awaitsDialog ? "reasonDialogClosed" : (cause ?? "reasonFieldChanged");
         return [...new Set(values.map(causeOf))].map((cause) => {
             const own = values.filter((each) => causeOf(each) === cause);
             return {
                 key: `values ${cause}`,
                 title: texts.noticeNotSaved,
                 text: texts[cause],
-                words: own.map(({ name, label, text, words }) => ({ label: label ?? inWords(name), text: words ?? text })),
+                words: own.map(({ name, label, text, words }) => ({
+                    label: label ?? inWords(name),
+                    text: words ?? text,
+                })),
                 dismiss: () => own.forEach((value) => value.dismiss()),
             };
         });
@@ -239,24 +287,38 @@ class Problems {
                 discard: locked || hasStore(container) ? () => container.discardPending() : undefined,
             };
         }
-        return deferred !== undefined && !full?.waiting && (deferred.attempts >= REPORTED_ATTEMPTS || this.#isReleaseOverdue) && {
-            key: "deferred",
-            title: texts.noticeWaiting,
-            text: this.#isReleaseOverdue ? texts.reasonEarlierRelease : `${texts.reasonBusy} ${texts.noticeRetrying}`,
-            words: this.#isReleaseOverdue ? unsavedWords(container, texts).flat() : [],
-            discard: deferred.discard,
-        };
+        return (
+            deferred !== undefined &&
+            !full?.waiting &&
+            (deferred.attempts >= REPORTED_ATTEMPTS || this.#isReleaseOverdue) && {
+                key: "deferred",
+                title: texts.noticeWaiting,
+                text: this.#isReleaseOverdue
+                    ? texts.reasonEarlierRelease
+                    : `${texts.reasonBusy} ${texts.noticeRetrying}`,
+                words: this.#isReleaseOverdue ? unsavedWords(container, texts).flat() : [],
+                discard: deferred.discard,
+            }
+        );
     }
 
     #returned(texts: Messages, explain: Explain): Notice[] {
         const notices = itemNotices(this.container, this.#work, texts, explain);
-        const waiting = [...this.#rejected].filter(([, isDue]) => isDue).map(([rejected]) => [rejected, explain(rejected)] as const);
-        return [...notices, ...[...new Set(waiting.map(([, text]) => text))].filter((text) => !notices.some((each) => each.text === text)).map((text) => ({
-            key: `returned ${text}`,
-            title: texts.noticeNotSaved,
-            text,
-            words: [],
-            dismiss: () => waiting.forEach(([rejected, own]) => own === text && this.#rejected.delete(rejected)),
-        }))];
+        const waiting = [...this.#rejected]
+            .filter(([, isDue]) => isDue)
+            .map(([rejected]) => [rejected, explain(rejected)] as const);
+        return [
+            ...notices,
+            ...[...new Set(waiting.map(([, text]) => text))]
+                .filter((text) => !notices.some((each) => each.text === text))
+                .map((text) => ({
+                    key: `returned ${text}`,
+                    title: texts.noticeNotSaved,
+                    text,
+                    words: [],
+                    dismiss: () =>
+                        waiting.forEach(([rejected, own]) => own === text && this.#rejected.delete(rejected)),
+                })),
+        ];
     }
 }

@@ -23,24 +23,35 @@ export interface LeftDocument {
 const found = new WeakMap<LeftRecord, Words[]>();
 
 /* Whether a place writes the fields of a tree, or a simple value of a map. */
-const isField = ({ action, path, identifiers, value }: EditPlace) => (identifiers
-    ? action === "insert" || typeof path.at(-1) === "string" : action === "set" && typeof path.at(-1) === "string" && typeof value !== "object");
+const isField = ({ action, path, identifiers, value }: EditPlace) =>
+    identifiers
+        ? action === "insert" || typeof path.at(-1) === "string"
+        : action === "set" && typeof path.at(-1) === "string" && typeof value !== "object";
 
 /* No page has the controls, so the keys stand for their labels. */
 function fieldsIn(key: string, value: unknown, texts: Messages): Words[] {
     if (typeof value !== "object" || value === null) {
         return isUuid(String(value)) ? [] : [{ label: inWords(key), text: inText(value, texts) }];
     }
-    return Object.entries(isHandle(value) ? {} : value)
-        .flatMap(([name, member]) => (member === "" ? [] : fieldsIn(Array.isArray(value) ? key : name, member, texts)));
+    return Object.entries(isHandle(value) ? {} : value).flatMap(([name, member]) =>
+        member === "" ? [] : fieldsIn(Array.isArray(value) ? key : name, member, texts),
+    );
 }
 
 function wordsIn(record: LeftRecord, texts: Messages): Words[] {
     const { document, edits } = record as Work;
-    const placesIn = (structure: string) => edits.filter(({ path }) => path === structure).flatMap((edit) => placesOf(document, edit));
+    const placesIn = (structure: string) =>
+        edits.filter(({ path }) => path === structure).flatMap((edit) => placesOf(document, edit));
     const words = found.get(record) ?? [
-        ...[...new Set(edits.map(({ path }) => path))].flatMap((structure) => lastOf(placesIn(structure)).filter(isField))
-            .flatMap(({ action, path, value }) => fieldsIn(path.findLast((key) => typeof key === "string") ?? "", action === "remove" ? "" : value, texts)),
+        ...[...new Set(edits.map(({ path }) => path))]
+            .flatMap((structure) => lastOf(placesIn(structure)).filter(isField))
+            .flatMap(({ action, path, value }) =>
+                fieldsIn(
+                    path.findLast((key) => typeof key === "string") ?? "",
+                    action === "remove" ? "" : value,
+                    texts,
+                ),
+            ),
         ...wordsOf([without({ document, edits }, isField)]),
         ...typedWords(parse(sessionStorage.getItem(record.key!))),
     ];
@@ -50,8 +61,15 @@ function wordsIn(record: LeftRecord, texts: Messages): Words[] {
 
 /** Returns each document once, although several clients can have its records. During a check, these may be the previous user's. */
 export function leftDocuments(tabs: readonly TabBacklog[]): LeftDocument[] {
-    return [...new Map(tabs.flatMap((tab) => (tab.checking ? [] : tab.records()).map(({ id, key }) =>
-        [id, { id, tab, due: !key || !tab.attempts.has(id) }] as const))).values()];
+    return [
+        ...new Map(
+            tabs.flatMap((tab) =>
+                (tab.checking ? [] : tab.records()).map(
+                    ({ id, key }) => [id, { id, tab, due: !key || !tab.attempts.has(id) }] as const,
+                ),
+            ),
+        ).values(),
+    ];
 }
 
 export function tabNotice({ id, tab }: LeftDocument, texts: Messages): Notice {
@@ -63,6 +81,8 @@ export function tabNotice({ id, tab }: LeftDocument, texts: Messages): Notice {
         title: texts.noticeWaiting,
         text: errorText(error, texts) ?? [...reasons, texts.noticeOpenToSend].join("\n"),
         words: records.flatMap((record) => wordsIn(record, texts)),
-        ...error?.retryable ? { retry: tab.check } : { discard: () => records.forEach(({ key }) => sessionStorage.removeItem(key!)) },
+        ...(error?.retryable
+            ? { retry: tab.check }
+            : { discard: () => records.forEach(({ key }) => sessionStorage.removeItem(key!)) }),
     };
 }

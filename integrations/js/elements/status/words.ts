@@ -44,14 +44,20 @@ export function without({ document, edits }: Work, test: (place: EditPlace) => b
 /* The content of a new string is in no operation. */
 function newTextAt(document: Container, url: string): string | undefined {
     const resolved = document.resolve({ type: "__fluid_handle__", url });
-    return resolved.kind === "structure" && "getText" in resolved.object ? (resolved.object as { getText(): string }).getText().trim() : undefined;
+    return resolved.kind === "structure" && "getText" in resolved.object
+        ? (resolved.object as { getText(): string }).getText().trim()
+        : undefined;
 }
 
 /* Returns the paths of the data structures that an edit has created, or whose handles it has stored. */
 function addedBy({ path, operation }: UnsentEdit): string[] {
     // The refreshers of a tree's operation are content that others have removed.
-    const handlesIn = (value: unknown): string[] => (isHandle(value) ? [String(memberOf(value, "url"))]
-        : Object.entries(typeof value === "object" ? value ?? {} : {}).flatMap(([key, member]) => (key === "refreshers" ? [] : handlesIn(member))));
+    const handlesIn = (value: unknown): string[] =>
+        isHandle(value)
+            ? [String(memberOf(value, "url"))]
+            : Object.entries(typeof value === "object" ? (value ?? {}) : {}).flatMap(([key, member]) =>
+                  key === "refreshers" ? [] : handlesIn(member),
+              );
     return operation === null && path !== "/" ? [path] : handlesIn(operation);
 }
 
@@ -61,9 +67,14 @@ function filesIn(edits: readonly UnsentEdit[]): Words[] {
     for (const { path, operation } of edits) {
         const bytes = path.startsWith("/_blobs/") ? memberOf(operation, "bytes") : undefined;
         if (typeof bytes === "string") {
-            files.set(path, rememberedFile(path) ?? new Blob([Uint8Array.from(atob(bytes), (each) => each.charCodeAt(0))]));
+            files.set(
+                path,
+                rememberedFile(path) ?? new Blob([Uint8Array.from(atob(bytes), (each) => each.charCodeAt(0))]),
+            );
         } else {
-            JSON.stringify(operation).match(/\/_blobs\/[\w-]+/g)?.forEach((each) => files.set(each, files.get(each) ?? rememberedFile(each)));
+            JSON.stringify(operation)
+                .match(/\/_blobs\/[\w-]+/g)
+                ?.forEach((each) => files.set(each, files.get(each) ?? rememberedFile(each)));
         }
     }
     return [...files.values()].flatMap((file) => (file ? { text: "", file } : []));
@@ -72,18 +83,32 @@ function filesIn(edits: readonly UnsentEdit[]): Words[] {
 function find({ document, edits }: Work): Words[] {
     const added = new Map(edits.flatMap(addedBy).map((path) => [path, newTextAt(document, path)]));
     // Of a comment, only the body is the user's. An operation of the type "act" moves its anchor.
-    const others = edits.filter((edit) => added.get(edit.path) === undefined && bodyOf(valueOf(edit)) === undefined
-        && !isResolution(valueOf(edit)) && memberOf(edit.operation, "type") !== "act");
+    const others = edits.filter(
+        (edit) =>
+            added.get(edit.path) === undefined &&
+            bodyOf(valueOf(edit)) === undefined &&
+            !isResolution(valueOf(edit)) &&
+            memberOf(edit.operation, "type") !== "act",
+    );
     return [
         ...[...new Set(others.map(({ path }) => path))].map((path) => {
             const own = others.filter((edit) => edit.path === path);
             // The user knows such an edit by its element, and not by the node that has the array.
-            const elements = own.flatMap((edit) => placesOf(document, edit)).filter(isRearranged).map(({ value }) => value);
+            const elements = own
+                .flatMap((edit) => placesOf(document, edit))
+                .filter(isRearranged)
+                .map(({ value }) => value);
             const { words, nodes } = affectedBy(without({ document, edits: own }, isRearranged));
-            const titles = new Set([...nodes.filter(isInside), ...elements].map(titleOf).filter((title) => title !== undefined && !words.includes(title)));
+            const titles = new Set(
+                [...nodes.filter(isInside), ...elements]
+                    .map(titleOf)
+                    .filter((title) => title !== undefined && !words.includes(title)),
+            );
             return { label: [...titles].join(", "), text: words.join("\n") };
         }),
-        ...[...added.values(), ...edits.map((edit) => bodyOf(valueOf(edit)))].flatMap((text) => (text ? [{ text }] : [])),
+        ...[...added.values(), ...edits.map((edit) => bodyOf(valueOf(edit)))].flatMap((text) =>
+            text ? [{ text }] : [],
+        ),
         ...filesIn(edits),
     ];
 }
@@ -95,8 +120,15 @@ function typingIn({ document, edits }: Work): { path: string; start: number; tex
     for (const edit of edits) {
         const [place, more] = placesOf(document, edit);
         // A marker has the place of a line break.
-        if (!place || more || !isInText(place) || typeof place.value !== "string" || place.value === "\n"
-            || edit.path !== edits[0]!.path || place.path[0] !== Number(start) + text.length) {
+        if (
+            !place ||
+            more ||
+            !isInText(place) ||
+            typeof place.value !== "string" ||
+            place.value === "\n" ||
+            edit.path !== edits[0]!.path ||
+            place.path[0] !== Number(start) + text.length
+        ) {
             return undefined;
         }
         text += place.value;
@@ -110,16 +142,29 @@ export function wordsOf(all: readonly Work[]): Words[] {
     let previous: ReturnType<typeof typingIn>;
     for (const work of all) {
         const typing = typingIn(work);
-        if (typing && !typing.text.includes(MARKER) && typing.path === previous?.path && Math.abs(typing.start - previous.start) <= result.at(-1)!.text.length) {
+        if (
+            typing &&
+            !typing.text.includes(MARKER) &&
+            typing.path === previous?.path &&
+            Math.abs(typing.start - previous.start) <= result.at(-1)!.text.length
+        ) {
             result.at(-1)!.text += typing.text;
         } else {
             const words = found.get(work) ?? find(work);
             found.set(work, words);
-            result.push(...typing ? [...words.filter(({ file }) => file), { label: words[0]?.label, text: typing.text }] : words);
+            result.push(
+                ...(typing
+                    ? [...words.filter(({ file }) => file), { label: words[0]?.label, text: typing.text }]
+                    : words),
+            );
         }
         previous = typing;
     }
     // A move has only the name of its row, which is shown once.
-    return result.map((each) => ({ ...each, text: each.text.replaceAll(MARKER, "").trim() }))
-        .filter(({ label, text, file }, i, list) => text || file || label && !list.some((other, k) => other.label === label && (other.text || k < i)));
+    return result
+        .map((each) => ({ ...each, text: each.text.replaceAll(MARKER, "").trim() }))
+        .filter(
+            ({ label, text, file }, i, list) =>
+                text || file || (label && !list.some((other, k) => other.label === label && (other.text || k < i))),
+        );
 }

@@ -8,14 +8,24 @@ import type { Messages } from "../messages/index.js";
 import { hasWords, type Draft } from "./drafts.js";
 import { forAudience } from "./subjects.js";
 
-export const audienceName = (internal: boolean, texts: Messages): string => (internal ? texts.internalThread : texts.sharedThread);
+export const audienceName = (internal: boolean, texts: Messages): string =>
+    internal ? texts.internalThread : texts.sharedThread;
 
 /** Gives a draft an audience, if the user can write for that. */
 export function setAudience(draft: Draft, internal: boolean, sources: readonly Comments[]): void {
     const all = draft.choices ?? [draft.subject];
     const choices = all.map((each) => forAudience([each], internal, sources)[0]);
     const subject = choices[all.indexOf(draft.subject)];
-    Object.assign(draft, subject && { subject, choices: draft.choices && choices.filter(Boolean), hasAudience: true, needsAudience: false, error: undefined });
+    Object.assign(
+        draft,
+        subject && {
+            subject,
+            choices: draft.choices && choices.filter(Boolean),
+            hasAudience: true,
+            needsAudience: false,
+            error: undefined,
+        },
+    );
 }
 
 /** Lets a new thread that cannot begin as an internal one wait for that, or for the user's choice. */
@@ -43,17 +53,30 @@ export class AudienceControl {
     constructor(private readonly choose: (internal: boolean) => void) {}
 
     /** @param isInShared whether the box is in a card that everyone sees */
-    show({ subject, choices, commentId, needsAudience }: Draft, sources: readonly Comments[], isInShared: boolean, texts: Messages): HTMLElement {
+    show(
+        { subject, choices, commentId, needsAudience }: Draft,
+        sources: readonly Comments[],
+        isInShared: boolean,
+        texts: Messages,
+    ): HTMLElement {
         const { comments } = subject;
         for (const { internal, input, label } of this.#options) {
-            Object.assign(input, { checked: !needsAudience && internal === comments.internal, disabled: forAudience([subject], internal, sources).length === 0 });
+            Object.assign(input, {
+                checked: !needsAudience && internal === comments.internal,
+                disabled: forAudience([subject], internal, sources).length === 0,
+            });
             setText(label.lastElementChild!, audienceName(internal, texts));
         }
         // The buttons stay after a choice, because one of them has the focus.
-        const isChoice = (choices !== undefined || isInShared && !commentId) && !isWithdrawn(comments)
-            && this.#options.some(({ input }) => input.isConnected || !input.checked && !input.disabled);
+        const isChoice =
+            (choices !== undefined || (isInShared && !commentId)) &&
+            !isWithdrawn(comments) &&
+            this.#options.some(({ input }) => input.isConnected || (!input.checked && !input.disabled));
         setText(this.#fixed, needsAudience ? "" : audienceName(comments.internal, texts));
-        setAttributes(this.#element, { "role": isChoice && "radiogroup", "aria-label": isChoice && texts.threadAudience });
+        setAttributes(this.#element, {
+            "role": isChoice && "radiogroup",
+            "aria-label": isChoice && texts.threadAudience,
+        });
         setChildren(this.#element, isChoice ? this.#options.map(({ label }) => label) : [this.#fixed]);
         return this.#element;
     }

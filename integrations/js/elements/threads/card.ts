@@ -92,25 +92,56 @@ export class Card {
         const { thread, suggestion, suggestions, comments, decided } = item;
         const { avatarOf } = context;
         const outcome = thread && !suggestion && isOfSuggestion(item.key) ? outcomeOf(comments!, thread.id) : undefined;
-        const proposal = this.#proposal = context.proposalOf(item);
+        const proposal = (this.#proposal = context.proposalOf(item));
         const labeler = labelers.get(suggesters.get(suggestions!)?.string ?? this);
-        this.#labels = [suggestion?.deletedNodes, suggestion?.insertedNodes].map((nodes = [], side) => nodes.map((node) => labeler?.node(node, side === 0)));
+        this.#labels = [suggestion?.deletedNodes, suggestion?.insertedNodes].map((nodes = [], side) =>
+            nodes.map((node) => labeler?.node(node, side === 0)),
+        );
         this.offers = offersOf(item);
         this.#results = resultsOf(item, context.texts);
         this.#members = group.filter((each) => {
             const value = context.proposalOf(each);
-            return each.suggestion ? each.suggestions!.canDecline(each.suggestion.id) : each.comments!.canComment && value?.apply && !value.obstacle;
+            return each.suggestion
+                ? each.suggestions!.canDecline(each.suggestion.id)
+                : each.comments!.canComment && value?.apply && !value.obstacle;
         });
         this.#groupOffers = [...new Set(this.#members.flatMap(offersOf))];
-        this.#folded ??= thread && thread.comments.length > MAX_UNFOLDED ? thread.comments.slice(1, -2).map(({ id }) => id) : [];
+        this.#folded ??=
+            thread && thread.comments.length > MAX_UNFOLDED ? thread.comments.slice(1, -2).map(({ id }) => id) : [];
         this.#whole.begin();
-        this.#whole.keep(this, [
-            thread, suggestion, comments, context.rights, context.language, context.moderator, this.#folded, this.#deleting, decided, outcome?.decision,
-            suggestion && avatarOf?.(suggestion.author), JSON.stringify(proposal), String(this.#labels), thread && this.#labelOf(thread),
-            ...thread?.comments.map(({ author }) => avatarOf?.(author)) ?? [],
-            ...drafts.flatMap((draft) => [draft, draft.error, draft.subject, draft.needsAudience, draft.isFollowUp]), context.hasAudiences, ...this.offers,
-            ...this.#members.map((each) => each.suggestion ?? JSON.stringify(context.proposalOf(each))), ...this.#groupOffers, String(this.#results),
-        ], () => this.#render(drafts, outcome));
+        this.#whole.keep(
+            this,
+            [
+                thread,
+                suggestion,
+                comments,
+                context.rights,
+                context.language,
+                context.moderator,
+                this.#folded,
+                this.#deleting,
+                decided,
+                outcome?.decision,
+                suggestion && avatarOf?.(suggestion.author),
+                JSON.stringify(proposal),
+                String(this.#labels),
+                thread && this.#labelOf(thread),
+                ...(thread?.comments.map(({ author }) => avatarOf?.(author)) ?? []),
+                ...drafts.flatMap((draft) => [
+                    draft,
+                    draft.error,
+                    draft.subject,
+                    draft.needsAudience,
+                    draft.isFollowUp,
+                ]),
+                context.hasAudiences,
+                ...this.offers,
+                ...this.#members.map((each) => each.suggestion ?? JSON.stringify(context.proposalOf(each))),
+                ...this.#groupOffers,
+                String(this.#results),
+            ],
+            () => this.#render(drafts, outcome),
+        );
     }
 
     /** Shows a later state of its suggestion. */
@@ -127,7 +158,7 @@ export class Card {
     setHeader(header: HTMLElement | undefined): void {
         this.#header?.remove();
         this.#header = header;
-        this.element.prepend(...header ? [header] : []);
+        this.element.prepend(...(header ? [header] : []));
     }
 
     /** Shows all replies from the next update on. */
@@ -138,7 +169,9 @@ export class Card {
 
     /** Presses the button that has a shortcut. Returns whether there is one. A card with unsent words has no shortcuts. */
     press(shortcut: string): boolean {
-        const found = this.#drafts.some(hasWords) ? null : this.element.querySelector<HTMLElement>(`[aria-keyshortcuts="${shortcut}"]`);
+        const found = this.#drafts.some(hasWords)
+            ? null
+            : this.element.querySelector<HTMLElement>(`[aria-keyshortcuts="${shortcut}"]`);
         found?.click();
         return found !== null;
     }
@@ -157,12 +190,29 @@ export class Card {
         const { usersOf, avatarOf, act, send, cancel } = this.#context;
         const users: FindUsers = (query, signal) => usersOf(draft.subject.comments)(query, signal);
         const choose = (internal: boolean) => act(() => setAudience(draft, internal, this.#context.sources));
-        return this.#parts.keep(draft, [], () => new Composer(draft, { users, avatarOf, choose, send: () => send(this.item, draft), cancel: () => cancel(draft) }));
+        return this.#parts.keep(
+            draft,
+            [],
+            () =>
+                new Composer(draft, {
+                    users,
+                    avatarOf,
+                    choose,
+                    send: () => send(this.item, draft),
+                    cancel: () => cancel(draft),
+                }),
+        );
     }
 
     #box(draft: Draft, label: string, action: string): HTMLElement {
         const { texts, sources, hasAudiences } = this.#context;
-        return this.composerOf(draft).show(texts, label, action, hasAudiences || draft.needsAudience || draft.hasAudience ? sources : undefined, !this.item.comments?.internal);
+        return this.composerOf(draft).show(
+            texts,
+            label,
+            action,
+            hasAudiences || draft.needsAudience || draft.hasAudience ? sources : undefined,
+            !this.item.comments?.internal,
+        );
     }
 
     #keep(key: string, dependencies: readonly unknown[], create: () => HTMLElement): HTMLElement {
@@ -184,10 +234,21 @@ export class Card {
     }
 
     /* A button that ends the work on the item. */
-    #decision(label: string, key: string | undefined, change: (item: Item) => Decision | undefined, classes = "quiet", strokes?: string, disabled = false): HTMLElement {
+    #decision(
+        label: string,
+        key: string | undefined,
+        change: (item: Item) => Decision | undefined,
+        classes = "quiet",
+        strokes?: string,
+        disabled = false,
+    ): HTMLElement {
         return this.#keep(`button ${label}`, [key, disabled], () => {
             const element = decisionButton(() => this.#context.finish(this, () => change(this.item)), classes);
-            setAttributes(element, { disabled, "aria-keyshortcuts": key && `Control+${key}`, "title": key && `${label} (${this.#context.texts.controlKey}+${key})` });
+            setAttributes(element, {
+                disabled,
+                "aria-keyshortcuts": key && `Control+${key}`,
+                "title": key && `${label} (${this.#context.texts.controlKey}+${key})`,
+            });
             element.append(strokes ? icon(strokes) : "", label);
             return element;
         });
@@ -197,98 +258,216 @@ export class Card {
         const { thread, suggestion, subject, resolved, decided, key } = this.item;
         const { texts, avatarOf } = this.#context;
         const [comments, proposal] = [thread?.comments ?? [], this.#proposal];
-        const edits = new Map(comments.map((comment) => [comment, drafts.find(({ commentId }) => commentId === comment.id)]));
+        const edits = new Map(
+            comments.map((comment) => [comment, drafts.find(({ commentId }) => commentId === comment.id)]),
+        );
         const replies = drafts.filter((draft) => ![...edits.values()].includes(draft));
         const fresh = drafts.find(({ choices }) => choices);
         const folded = comments.filter((comment) => this.#folded!.includes(comment.id) && !edits.get(comment));
-        const decision = !suggestion && (decided || !thread && isOfSuggestion(key))
-            && { accepted: texts.suggestionAccepted, declined: texts.suggestionDeclined, unknown: texts.suggestionDecided }[outcome?.decision ?? "unknown"];
-        const note = suggestion || fresh || isWithdrawn(this.item.comments!) ? "" : thread?.resolved ? texts.resolvedBy(thread.resolved.author.name)
-            : decision ? "" : !thread ? texts.threadDeleted : thread.orphaned ? texts.threadOrphaned
-                : proposal?.obstacle === "stale" ? texts.proposalStale : proposal?.obstacle === "invalid" ? texts.proposalInvalid : "";
-        const action = subject && !fresh ? texts.startNewThread : resolved && thread?.resolved ? texts.replyAndReopen : texts.sendComment;
+        const decision =
+            !suggestion &&
+            (decided || (!thread && isOfSuggestion(key))) &&
+            {
+                accepted: texts.suggestionAccepted,
+                declined: texts.suggestionDeclined,
+                unknown: texts.suggestionDecided,
+            }[outcome?.decision ?? "unknown"];
+        const note =
+            suggestion || fresh || isWithdrawn(this.item.comments!)
+                ? ""
+                : thread?.resolved
+                  ? texts.resolvedBy(thread.resolved.author.name)
+                  : decision
+                    ? ""
+                    : !thread
+                      ? texts.threadDeleted
+                      : thread.orphaned
+                        ? texts.threadOrphaned
+                        : proposal?.obstacle === "stale"
+                          ? texts.proposalStale
+                          : proposal?.obstacle === "invalid"
+                            ? texts.proposalInvalid
+                            : "";
+        const action =
+            subject && !fresh
+                ? texts.startNewThread
+                : resolved && thread?.resolved
+                  ? texts.replyAndReopen
+                  : texts.sendComment;
         [this.contents, this.isInUse] = [{}, drafts.length > 0 || this.#deleting !== undefined];
         const isInternal = (fresh?.subject ?? this.item).comments?.internal === true;
         this.#parts.begin();
         setAttributes(this.element, {
             "data-internal": isInternal,
-            "aria-label": suggestion ? texts.suggestionBy(suggestion.author.name) : thread ? texts.threadBy(comments[0]!.author.name) : texts.newComment,
+            "aria-label": suggestion
+                ? texts.suggestionBy(suggestion.author.name)
+                : thread
+                  ? texts.threadBy(comments[0]!.author.name)
+                  : texts.newComment,
         });
         setChildren(this.element, [
             this.#header,
-            thread && isInternal && this.#keep("audience", [], () => h("div", "audience", {}, audienceName(true, texts))),
-            suggestion ? this.#keep("change", [suggestion, avatarOf?.(suggestion.author), String(this.#labels)],
-                () => h("div", "message", {}, this.#byline(suggestion.author, suggestion.time), changeOf(suggestion, texts, this.#labels)))
-                : fresh && fresh.choices!.length > 1 ? this.#keep("choices", [fresh.choices], () => this.#choices(fresh)) : this.#subject(outcome),
+            thread &&
+                isInternal &&
+                this.#keep("audience", [], () => h("div", "audience", {}, audienceName(true, texts))),
+            suggestion
+                ? this.#keep("change", [suggestion, avatarOf?.(suggestion.author), String(this.#labels)], () =>
+                      h(
+                          "div",
+                          "message",
+                          {},
+                          this.#byline(suggestion.author, suggestion.time),
+                          changeOf(suggestion, texts, this.#labels),
+                      ),
+                  )
+                : fresh && fresh.choices!.length > 1
+                  ? this.#keep("choices", [fresh.choices], () => this.#choices(fresh))
+                  : this.#subject(outcome),
             ...this.#results.map((result) => this.#keep(`result ${result}`, [], () => h("div", "result", {}, result))),
-            proposal && this.#keep("proposal", [proposal.from, proposal.to], () => h("div", "outcome", {}, replacementOf(proposal.from, proposal.to, texts))),
+            proposal &&
+                this.#keep("proposal", [proposal.from, proposal.to], () =>
+                    h("div", "outcome", {}, replacementOf(proposal.from, proposal.to, texts)),
+                ),
             decision !== false && this.#keep("decision", [decision], () => h("div", "muted", {}, decision)),
             note !== "" && this.#keep("note", [note], () => h("div", "muted", {}, note)),
-            ...comments.map((comment) => (folded.length < 2 || !folded.includes(comment) ? this.#comment(comment, edits.get(comment))
-                : comment === folded[0] && this.#button(texts.moreReplies(folded.length), () => this.unfold()))),
+            ...comments.map((comment) =>
+                folded.length < 2 || !folded.includes(comment)
+                    ? this.#comment(comment, edits.get(comment))
+                    : comment === folded[0] && this.#button(texts.moreReplies(folded.length), () => this.unfold()),
+            ),
             // Below the next box, "Accept" would be where "Send" has just been.
-            ...replies.every(({ isFollowUp }) => isFollowUp) && !subject ? [
-                ...this.offers.map((offer) => this.#keep(`offer ${offer.id}`, [offer], () => this.#offer(offer))),
-                this.#actions(), this.#members.length > 1 && this.#together(),
-            ] : [],
+            ...(replies.every(({ isFollowUp }) => isFollowUp) && !subject
+                ? [
+                      ...this.offers.map((offer) => this.#keep(`offer ${offer.id}`, [offer], () => this.#offer(offer))),
+                      this.#actions(),
+                      this.#members.length > 1 && this.#together(),
+                  ]
+                : []),
             ...replies.map((draft) => this.#box(draft, fresh ? texts.newComment : texts.reply, action)),
         ]);
     }
 
     #offer(offer: Suggestion): HTMLElement {
         const { texts } = this.#context;
-        return h("div", "summary muted", {}, `${texts.alsoAccepts(offer.author.name || texts.unknownUser)} `, summaryOf(offer, texts));
+        return h(
+            "div",
+            "summary muted",
+            {},
+            `${texts.alsoAccepts(offer.author.name || texts.unknownUser)} `,
+            summaryOf(offer, texts),
+        );
     }
 
     #together(): HTMLElement {
         const [{ texts, proposalOf, finish, update }, members] = [this.#context, this.#members];
         const changes = members.map((each) => {
             const value = proposalOf(each)!;
-            return each.suggestion ? summaryOf(each.suggestion, texts) : h("span", "", {}, `${value.label}: `, replacementOf(value.from, value.to, texts));
+            return each.suggestion
+                ? summaryOf(each.suggestion, texts)
+                : h("span", "", {}, `${value.label}: `, replacementOf(value.from, value.to, texts));
         });
-        const action = (label: string, change: () => Decision | undefined, classes?: string) => this.#keep(`button ${label}`, [],
-            () => Object.assign(decisionButton(() => finish(this, change, this.#members), classes), { textContent: label }));
+        const action = (label: string, change: () => Decision | undefined, classes?: string) =>
+            this.#keep(`button ${label}`, [], () =>
+                Object.assign(
+                    decisionButton(() => finish(this, change, this.#members), classes),
+                    { textContent: label },
+                ),
+            );
         return this.#group("together", "outcome together", [
-            h("div", "name", {}, texts.suggestedTogether), ...tally(changes, texts.moreInGroup), ...this.#groupOffers.map((offer) => this.#offer(offer)),
-            this.#group("group actions", "actions", this.item.suggestion ? [
-                action(texts.declineGroup(members.length), () => decide(this.#members, "decline", texts, update)),
-                members.every(({ suggestions }) => suggestions!.canEdit) && action(texts.acceptGroup(members.length), () => decide(this.#members, "accept", texts, update), ""),
-            ] : [action(texts.applyGroup(members.length), () => applyAll(this.#members, proposalOf, texts), "")]),
+            h("div", "name", {}, texts.suggestedTogether),
+            ...tally(changes, texts.moreInGroup),
+            ...this.#groupOffers.map((offer) => this.#offer(offer)),
+            this.#group(
+                "group actions",
+                "actions",
+                this.item.suggestion
+                    ? [
+                          action(texts.declineGroup(members.length), () =>
+                              decide(this.#members, "decline", texts, update),
+                          ),
+                          members.every(({ suggestions }) => suggestions!.canEdit) &&
+                              action(
+                                  texts.acceptGroup(members.length),
+                                  () => decide(this.#members, "accept", texts, update),
+                                  "",
+                              ),
+                      ]
+                    : [action(texts.applyGroup(members.length), () => applyAll(this.#members, proposalOf, texts), "")],
+            ),
         ]);
     }
 
     #labelOf({ quote: stored, target }: Pick<Subject, "quote" | "target">): string {
         const [{ texts }, { comments, range }] = [this.#context, this.item];
         const quote = labelers.get(anchorsOf.get(comments!)?.text ?? this)?.quote(stored, range) ?? stored;
-        return quote.replaceAll(MARKER, quote.trim() === MARKER ? texts.picture : " ") || target?.field || (target?.node ? texts.thisRow : target ? texts.wholeDocument : "¶");
+        return (
+            quote.replaceAll(MARKER, quote.trim() === MARKER ? texts.picture : " ") ||
+            target?.field ||
+            (target?.node ? texts.thisRow : target ? texts.wholeDocument : "¶")
+        );
     }
 
     #subject(outcome: Outcome | undefined): HTMLElement {
         const { thread, subject, comments, decided, range } = this.item;
         const { deleted = "", inserted = "" } = outcome ?? {};
         if ((deleted + inserted).trim() !== "") {
-            return this.#keep("outcome", [deleted, inserted], () => h("div", "outcome", {}, replacementOf(deleted, inserted, this.#context.texts)));
+            return this.#keep("outcome", [deleted, inserted], () =>
+                h("div", "outcome", {}, replacementOf(deleted, inserted, this.#context.texts)),
+            );
         }
         // The quotation of a suggestion has both its old and its new words.
         const words = decided ? range() : undefined;
-        const quoted = words ? { quote: anchorsOf.get(comments!)!.characters.slice(words.from, words.to) } : thread ?? subject!;
-        const label = shortened(this.#proposal?.label ?? this.#labelOf({ ...quoted, quote: withArrows(quoted.quote, this.item) }), MAX_QUOTE);
+        const quoted = words
+            ? { quote: anchorsOf.get(comments!)!.characters.slice(words.from, words.to) }
+            : (thread ?? subject!);
+        const label = shortened(
+            this.#proposal?.label ?? this.#labelOf({ ...quoted, quote: withArrows(quoted.quote, this.item) }),
+            MAX_QUOTE,
+        );
         return this.#keep("quote", [label], () => h("div", "quote", {}, h("bdi", "", {}, label)));
     }
 
     #choices(draft: Draft): HTMLElement {
-        const select = h("select", "input", { "aria-label": this.#context.texts.commentOn }, ...draft.choices!.map((subject) => {
-            const label = shortened(this.#labelOf(subject), MAX_OPTION);
-            return h("option", "", { selected: subject === draft.subject }, subject.target || subject.quote === MARKER ? label : `“${label}”`);
-        }));
-        select.addEventListener("change", () => this.#context.act(() => Object.assign(draft, { subject: draft.choices![select.selectedIndex], error: undefined })));
+        const select = h(
+            "select",
+            "input",
+            { "aria-label": this.#context.texts.commentOn },
+            ...draft.choices!.map((subject) => {
+                const label = shortened(this.#labelOf(subject), MAX_OPTION);
+                return h(
+                    "option",
+                    "",
+                    { selected: subject === draft.subject },
+                    subject.target || subject.quote === MARKER ? label : `“${label}”`,
+                );
+            }),
+        );
+        select.addEventListener("change", () =>
+            this.#context.act(() =>
+                Object.assign(draft, { subject: draft.choices![select.selectedIndex], error: undefined }),
+            ),
+        );
         return select;
     }
 
     #byline(author: Person, time: number, edited = false, ...tools: Child[]): HTMLElement {
         const { texts, language, avatarOf } = this.#context;
-        return h("div", "byline", {}, avatar(author, avatarOf), h("div", "", {}, h("bdi", "name", {}, author.name || texts.unknownUser), " ",
-            relativeTime(time, language), edited && h("span", "muted", {}, ` ${texts.commentEdited}`)), ...tools);
+        return h(
+            "div",
+            "byline",
+            {},
+            avatar(author, avatarOf),
+            h(
+                "div",
+                "",
+                {},
+                h("bdi", "name", {}, author.name || texts.unknownUser),
+                " ",
+                relativeTime(time, language),
+                edited && h("span", "muted", {}, ` ${texts.commentEdited}`),
+            ),
+            ...tools,
+        );
     }
 
     #comment(comment: Comment, draft: Draft | undefined): HTMLElement {
@@ -297,12 +476,20 @@ export class Card {
         const comments = this.item.comments!;
         const isIdle = comments.canComment && !draft;
         const mayEdit = isIdle && internalsOf.get(comments)!.user()?.id === author.id;
-        const mayDelete = mayEdit || isIdle && moderator;
+        const mayDelete = mayEdit || (isIdle && moderator);
         return this.#group(`comment ${id}`, "message", [
-            this.#keep(`byline ${id}`, [body, edited, author.name, mayEdit, mayDelete, avatarOf?.(author)], () => this.#byline(author, created, edited !== undefined,
-                mayEdit && iconButton(PENCIL, texts.editComment, () => act(() => write(this.item, comment))),
-                mayDelete && iconButton(BIN, texts.deleteComment, () => act(() => (this.#deleting = id))))),
-            draft ? this.#box(draft, texts.editComment, texts.save) : this.#keep(`body ${id}`, [body, edited], () => bodyOf(comment)),
+            this.#keep(`byline ${id}`, [body, edited, author.name, mayEdit, mayDelete, avatarOf?.(author)], () =>
+                this.#byline(
+                    author,
+                    created,
+                    edited !== undefined,
+                    mayEdit && iconButton(PENCIL, texts.editComment, () => act(() => write(this.item, comment))),
+                    mayDelete && iconButton(BIN, texts.deleteComment, () => act(() => (this.#deleting = id))),
+                ),
+            ),
+            draft
+                ? this.#box(draft, texts.editComment, texts.save)
+                : this.#keep(`body ${id}`, [body, edited], () => bodyOf(comment)),
             mayDelete && this.#deleting === id && this.#keep("confirmation", [id], () => this.#confirmation(id)),
         ]);
     }
@@ -311,11 +498,22 @@ export class Card {
         const { texts, act } = this.#context;
         const cancel = button(texts.cancel, () => act(() => (this.#deleting = undefined)), "quiet");
         queueMicrotask(() => cancel.focus());
-        return h("div", "actions", { "role": "group", "aria-label": texts.deleteCommentQuestion }, h("span", "", {}, texts.deleteCommentQuestion), cancel,
-            button(texts.confirmDeleteComment, () => act(() => {
-                this.#deleting = undefined;
-                this.item.comments!.delete(this.item.thread!.id, id);
-            }), "danger"));
+        return h(
+            "div",
+            "actions",
+            { "role": "group", "aria-label": texts.deleteCommentQuestion },
+            h("span", "", {}, texts.deleteCommentQuestion),
+            cancel,
+            button(
+                texts.confirmDeleteComment,
+                () =>
+                    act(() => {
+                        this.#deleting = undefined;
+                        this.item.comments!.delete(this.item.thread!.id, id);
+                    }),
+                "danger",
+            ),
+        );
     }
 
     #actions(): HTMLElement {
@@ -325,16 +523,48 @@ export class Card {
         const isProposal = !resolved && this.#proposal?.apply !== undefined;
         return this.#group("actions", "actions", [
             may && !resolved && this.#button(texts.reply, (item) => write(item), "quiet reply", "Enter"),
-            ...suggestion ? [
-                suggestions!.canDecline(suggestion.id) && this.#decision(texts.declineSuggestion, "Backspace", (item) => decide([item], "decline", texts, update)),
-                this.offers.length > 0 && this.#decision(texts.acceptAlone, undefined, (item) => decide([item], "accept", texts, update, true)),
-                suggestions!.canEdit && this.#decision(texts.acceptSuggestion, "Enter", (item) => decide([item], "accept", texts, update), "", CHECK),
-            ] : [
-                may && !resolved && this.#decision(texts.resolveThread, isProposal ? "Backspace" : "Enter",
-                    (item) => resolve(item, this.#labelOf(item.thread!), texts), "quiet", isProposal ? undefined : CHECK),
-                isProposal && this.#decision(texts.applyProposal, "Enter", (item) => apply(item, proposalOf, texts), "", CHECK, !may || this.#proposal!.obstacle !== undefined),
-                may && thread?.resolved && this.#button(texts.reopenThread, (item) => item.comments!.reopen(item.thread!.id)),
-            ],
+            ...(suggestion
+                ? [
+                      suggestions!.canDecline(suggestion.id) &&
+                          this.#decision(texts.declineSuggestion, "Backspace", (item) =>
+                              decide([item], "decline", texts, update),
+                          ),
+                      this.offers.length > 0 &&
+                          this.#decision(texts.acceptAlone, undefined, (item) =>
+                              decide([item], "accept", texts, update, true),
+                          ),
+                      suggestions!.canEdit &&
+                          this.#decision(
+                              texts.acceptSuggestion,
+                              "Enter",
+                              (item) => decide([item], "accept", texts, update),
+                              "",
+                              CHECK,
+                          ),
+                  ]
+                : [
+                      may &&
+                          !resolved &&
+                          this.#decision(
+                              texts.resolveThread,
+                              isProposal ? "Backspace" : "Enter",
+                              (item) => resolve(item, this.#labelOf(item.thread!), texts),
+                              "quiet",
+                              isProposal ? undefined : CHECK,
+                          ),
+                      isProposal &&
+                          this.#decision(
+                              texts.applyProposal,
+                              "Enter",
+                              (item) => apply(item, proposalOf, texts),
+                              "",
+                              CHECK,
+                              !may || this.#proposal!.obstacle !== undefined,
+                          ),
+                      may &&
+                          thread?.resolved &&
+                          this.#button(texts.reopenThread, (item) => item.comments!.reopen(item.thread!.id)),
+                  ]),
         ]);
     }
 }

@@ -26,7 +26,12 @@ export interface ComposerOptions extends CommonProperties {
 
 export class Composer {
     readonly element = h("div", "composer");
-    readonly input = h("textarea", "input", { "rows": "2", "dir": "auto", "aria-autocomplete": "list", "enterkeyhint": isTouch() ? "enter" : "send" });
+    readonly input = h("textarea", "input", {
+        "rows": "2",
+        "dir": "auto",
+        "aria-autocomplete": "list",
+        "enterkeyhint": isTouch() ? "enter" : "send",
+    });
     readonly #audience = new AudienceControl((internal) => this.options.choose(internal));
     readonly #field = h("div", "", {}, this.input);
     readonly #error = h("div", "error", { role: "alert" });
@@ -38,9 +43,17 @@ export class Composer {
     /* All results of searches. A name that the user has typed in full mentions its user, too. */
     readonly #seen = new Map<string, Person>();
 
-    constructor(private readonly draft: Draft, private readonly options: ComposerOptions) {
+    constructor(
+        private readonly draft: Draft,
+        private readonly options: ComposerOptions,
+    ) {
         const { input } = this;
-        this.#picker = new Picker(input, { users: this.#find, avatarOf: options.avatarOf, rect: () => undefined, pick: (user) => this.#mention(user) });
+        this.#picker = new Picker(input, {
+            users: this.#find,
+            avatarOf: options.avatarOf,
+            rect: () => undefined,
+            pick: (user) => this.#mention(user),
+        });
         // With a default value, the reset of a form around the element keeps the words.
         input.value = input.defaultValue = draft.body;
         input.setSelectionRange(input.value.length, input.value.length);
@@ -51,20 +64,42 @@ export class Composer {
         // The click must not select this card if the comment has started another thread.
         this.#submit.addEventListener("click", (event) => event.preventDefault());
         // After a click on an audience, the user goes on typing. The arrow keys also cause clicks, but without a count.
-        this.element.addEventListener("click", ({ target, detail }) => detail > 0 && (target as Element).matches("[type=radio]") && input.focus());
+        this.element.addEventListener(
+            "click",
+            ({ target, detail }) => detail > 0 && (target as Element).matches("[type=radio]") && input.focus(),
+        );
     }
 
     /** @param sources are missing for a user without internal threads, who needs no audience */
-    show(texts: Messages, label: string, action: string, sources: readonly Comments[] | undefined, isInShared: boolean): HTMLElement {
-        const { needsAudience, isFollowUp, subject: { comments } } = this.draft;
+    show(
+        texts: Messages,
+        label: string,
+        action: string,
+        sources: readonly Comments[] | undefined,
+        isInShared: boolean,
+    ): HTMLElement {
+        const {
+            needsAudience,
+            isFollowUp,
+            subject: { comments },
+        } = this.draft;
         const audience = sources && !needsAudience && audienceName(comments.internal, texts);
         setAttributes(this.element, { "data-internal": comments.internal, "data-follow-up": isFollowUp });
-        setAttributes(this.input, { "aria-label": label, "aria-description": audience, "placeholder": texts.commentPlaceholder });
+        setAttributes(this.input, {
+            "aria-label": label,
+            "aria-description": audience,
+            "placeholder": texts.commentPlaceholder,
+        });
         setText(this.#cancel, texts.cancel);
         setText(this.#submit, audience ? `${action} · ${audience}` : action);
         setText(this.#error, this.draft.error ?? "");
         this.#submit.disabled = !hasWords(this.draft);
-        setChildren(this.element, [sources && this.#audience.show(this.draft, sources, isInShared, texts), this.#field, this.draft.error !== undefined && this.#error, this.#actions]);
+        setChildren(this.element, [
+            sources && this.#audience.show(this.draft, sources, isInShared, texts),
+            this.#field,
+            this.draft.error !== undefined && this.#error,
+            this.#actions,
+        ]);
         return this.element;
     }
 
@@ -84,7 +119,7 @@ export class Composer {
     }
 
     #typed(event?: InputEvent): void {
-        const body = this.draft.body = this.input.value;
+        const body = (this.draft.body = this.input.value);
         this.#submit.disabled = !hasWords(this.draft);
         const query = this.#query();
         if (query === undefined) {
@@ -92,10 +127,14 @@ export class Composer {
         } else {
             void this.#picker.search(query);
         }
-        if (event?.inputType === "insertFromPaste" || /@./.test(event?.data ?? "") && !event?.isComposing) {
-            for (const { index } of atSigns(body, this.draft.mentions).filter(({ name }) => name === "").slice(0, MAX_LOOKUPS)) {
+        if (event?.inputType === "insertFromPaste" || (/@./.test(event?.data ?? "") && !event?.isComposing)) {
+            for (const { index } of atSigns(body, this.draft.mentions)
+                .filter(({ name }) => name === "")
+                .slice(0, MAX_LOOKUPS)) {
                 // If the search fails, the pasted name stays plain text.
-                this.#find(/^[\p{L}\p{N}]*/u.exec(body.slice(index + 1))![0], new AbortController().signal).catch(() => {});
+                this.#find(/^[\p{L}\p{N}]*/u.exec(body.slice(index + 1))![0], new AbortController().signal).catch(
+                    () => {},
+                );
             }
         }
     }
@@ -120,7 +159,7 @@ export class Composer {
         if (this.#picker.handle(event) || isComposing(event)) {
             return;
         }
-        if (event.key === "Enter" && (event.ctrlKey || event.metaKey || !event.shiftKey && !isTouch())) {
+        if (event.key === "Enter" && (event.ctrlKey || event.metaKey || (!event.shiftKey && !isTouch()))) {
             event.preventDefault();
             this.#send();
         } else if (event.key === "Escape") {
@@ -137,7 +176,11 @@ export class Composer {
         const { draft } = this;
         if (hasWords(draft)) {
             const seen = [...this.#seen.values()];
-            const typed = seen.filter(({ name }) => draft.body.includes(`@${name}`) && [...seen, ...draft.mentions].filter((each) => each.name === name).length === 1);
+            const typed = seen.filter(
+                ({ name }) =>
+                    draft.body.includes(`@${name}`) &&
+                    [...seen, ...draft.mentions].filter((each) => each.name === name).length === 1,
+            );
             draft.mentions = [...draft.mentions, ...typed];
             this.#picker.close();
             this.options.send();

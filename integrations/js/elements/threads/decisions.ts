@@ -45,12 +45,20 @@ function without(some: readonly Suggestion[], others: readonly Suggestion[]): Su
 
 const together = (parts: readonly Reversible[]): Reversible => ({
     canUndo: () => parts.every((part) => part.canUndo()),
-    undo: () => parts.toReversed().map((part) => part.undo()).every(Boolean),
+    undo: () =>
+        parts
+            .toReversed()
+            .map((part) => part.undo())
+            .every(Boolean),
     release: all(...parts.map(({ release }) => release)),
 });
 
 /* A decision is an undo step of the editor. If anything else reverted it, the editor's undo would insert its words once more. */
-function decideIn(suggestions: Suggestions, change: () => unknown, changed: () => void): Reversible & { readonly decided: Suggestion[] } {
+function decideIn(
+    suggestions: Suggestions,
+    change: () => unknown,
+    changed: () => void,
+): Reversible & { readonly decided: Suggestion[] } {
     const [suggester, before] = [suggesters.get(suggestions)!, suggestions.list()];
     const history = suggester.editors.size === 0 ? suggester.undoManager() : undefined;
     const record = (step?: Adopted) => {
@@ -91,9 +99,24 @@ function decideIn(suggestions: Suggestions, change: () => unknown, changed: () =
  * @param changed is called when the decision can no longer be undone
  * @param alone whether the suggestions that they build on stay pending
  */
-export function decide(items: readonly Item[], kind: "accept" | "decline", texts: Messages, changed: () => void, alone = false): Decision {
+export function decide(
+    items: readonly Item[],
+    kind: "accept" | "decline",
+    texts: Messages,
+    changed: () => void,
+    alone = false,
+): Decision {
     const parts = [...new Set(items.map(({ suggestions }) => suggestions!))].map((each) =>
-        decideIn(each, () => each[kind](items.filter(({ suggestions }) => suggestions === each).map(({ suggestion }) => suggestion!.id), { alone }), changed));
+        decideIn(
+            each,
+            () =>
+                each[kind](
+                    items.filter(({ suggestions }) => suggestions === each).map(({ suggestion }) => suggestion!.id),
+                    { alone },
+                ),
+            changed,
+        ),
+    );
     const decided = parts.flatMap((part) => part.decided);
     return {
         key: items[0]!.key,
@@ -104,34 +127,52 @@ export function decide(items: readonly Item[], kind: "accept" | "decline", texts
 }
 
 /** Describes a suggestion outside its own card. */
-export const summaryOf = (suggestion: Suggestion, texts: Messages): HTMLElement => h("span", "", {}, ...changeOf(suggestion, texts, [[], []]).children);
+export const summaryOf = (suggestion: Suggestion, texts: Messages): HTMLElement =>
+    h("span", "", {}, ...changeOf(suggestion, texts, [[], []]).children);
 
 /** @param label what the thread is about */
 export function resolve({ key, comments, thread }: Item, label: string, texts: Messages): Decision {
     const { id } = thread!;
     comments!.resolve(id);
     return {
-        key, title: texts.resolvedThreads, detail: label,
+        key,
+        title: texts.resolvedThreads,
+        detail: label,
         canUndo: () => comments!.canComment && comments!.thread(id)?.resolved !== undefined,
         undo: () => (comments!.reopen(id), true),
     };
 }
 
 /** Writes a proposed value and resolves its thread in one turn, so a rule that rejects the value also opens the thread again. */
-export function apply(item: Item, proposalOf: (item: Item) => ShownProposal | undefined, texts: Messages): Decision | undefined {
+export function apply(
+    item: Item,
+    proposalOf: (item: Item) => ShownProposal | undefined,
+    texts: Messages,
+): Decision | undefined {
     const shown = proposalOf(item);
     if (!shown?.apply?.()) {
         return undefined;
     }
     const [resolution, { from, to }] = [resolve(item, "", texts), item.thread!.proposal!];
     const opposite = { ...item, thread: { ...item.thread!, proposal: { from: to, to: from } } };
-    return { ...resolution, title: texts.decisionApplied, detail: replacementOf(shown.from, shown.to, texts), undo: () => proposalOf(opposite)?.apply?.() === true && resolution.undo() };
+    return {
+        ...resolution,
+        title: texts.decisionApplied,
+        detail: replacementOf(shown.from, shown.to, texts),
+        undo: () => proposalOf(opposite)?.apply?.() === true && resolution.undo(),
+    };
 }
 
 /** Applies several values in one turn, so a rule gets them as one edit. */
-export function applyAll(items: readonly Item[], proposalOf: (item: Item) => ShownProposal | undefined, texts: Messages): Decision | undefined {
+export function applyAll(
+    items: readonly Item[],
+    proposalOf: (item: Item) => ShownProposal | undefined,
+    texts: Messages,
+): Decision | undefined {
     const parts = items.flatMap((item) => apply(item, proposalOf, texts) ?? []);
-    return parts.length > 1 ? { ...parts[0]!, detail: texts.suggestionCount(parts.length), ...together(parts) } : parts[0];
+    return parts.length > 1
+        ? { ...parts[0]!, detail: texts.suggestionCount(parts.length), ...together(parts) }
+        : parts[0];
 }
 
 /** Shows the user's latest decision for as long as it can be undone. */
@@ -142,7 +183,10 @@ export class LatestDecision {
     readonly #element: HTMLElement;
     #decision: Decision | undefined;
 
-    constructor(undo: () => void, private readonly changed: () => void) {
+    constructor(
+        undo: () => void,
+        private readonly changed: () => void,
+    ) {
         this.#undo = decisionButton(undo, "");
         this.#close = iconButton(CLOSE, "", () => this.take());
         this.#element = h("div", "decided", {}, this.#words, this.#undo, this.#close);
@@ -170,7 +214,11 @@ export class LatestDecision {
             this.take();
         }
         setText(this.#undo, texts.undo);
-        setAttributes(this.#undo, { "aria-label": texts.undoDecision, "aria-keyshortcuts": "Control+Z", "title": `${texts.undoDecision} (${texts.controlKey}+Z)` });
+        setAttributes(this.#undo, {
+            "aria-label": texts.undoDecision,
+            "aria-keyshortcuts": "Control+Z",
+            "title": `${texts.undoDecision} (${texts.controlKey}+Z)`,
+        });
         setAttributes(this.#close, { "aria-label": texts.hideDecision, "title": texts.hideDecision });
         return this.#decision && this.#element;
     }

@@ -12,7 +12,10 @@ export function dock(toolbar: HTMLElement, host: Element, roots: readonly Elemen
         const { top, bottom } = element.getBoundingClientRect();
         return top < innerHeight - least && bottom > least;
     };
-    const box = roots.some((root) => isInSight(root, 0)) && !isInSight(host, MIN_VISIBLE) ? host.getBoundingClientRect() : undefined;
+    const box =
+        roots.some((root) => isInSight(root, 0)) && !isInSight(host, MIN_VISIBLE)
+            ? host.getBoundingClientRect()
+            : undefined;
     toolbar.classList.toggle(DOCKED, box !== undefined);
     Object.assign(toolbar.style, { left: box ? `${box.left}px` : "", width: box ? `${box.width}px` : "" });
 }

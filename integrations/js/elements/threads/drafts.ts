@@ -48,7 +48,10 @@ const keptBy = new WeakMap<Draft, Keeper>();
 
 /** Stores the present state of a draft. `discarded` is called if the user discards it elsewhere. */
 function keep(draft: Draft, discarded: () => void): void {
-    const [previous, keeper] = [keptBy.get(draft), hasWords(draft) && !draft.ended ? Keeper.of(draft.subject.comments) : undefined];
+    const [previous, keeper] = [
+        keptBy.get(draft),
+        hasWords(draft) && !draft.ended ? Keeper.of(draft.subject.comments) : undefined,
+    ];
     keeper?.put(draft, () => {
         draft.ended = true;
         waiting.delete(draft);
@@ -96,19 +99,26 @@ export class Drafts {
 
     /** Counts the documents of some comments as shown, and takes the drafts that earlier pages have left for them. */
     watch(sources: readonly Comments[]): Unsubscribe {
-        const load = () => sources.forEach((comments) => Keeper.of(comments).load((draft) => {
-            waiting.set(Object.assign(draft, { isRestored: true }), identityOf(comments));
-            keep(draft, this.host.update);
-            this.host.update();
-        }));
+        const load = () =>
+            sources.forEach((comments) =>
+                Keeper.of(comments).load((draft) => {
+                    waiting.set(Object.assign(draft, { isRestored: true }), identityOf(comments));
+                    keep(draft, this.host.update);
+                    this.host.update();
+                }),
+            );
         load();
-        return all(...[...new Set(sources.map(containerOf))].flatMap((container) =>
-            [workOf(container).show(), ...container.disposed ? [] : [container.on("connected", load), container.audience.on("*", load)]]));
+        return all(
+            ...[...new Set(sources.map(containerOf))].flatMap((container) => [
+                workOf(container).show(),
+                ...(container.disposed ? [] : [container.on("connected", load), container.audience.on("*", load)]),
+            ]),
+        );
     }
 
     /** Keeps the drafts of these comments, and lets all others wait. */
     follow(sources: readonly Comments[]): void {
-        const byIdentity = this.#listed = new Map(sources.map((comments) => [identityOf(comments), comments]));
+        const byIdentity = (this.#listed = new Map(sources.map((comments) => [identityOf(comments), comments])));
         for (const [draft, identity] of [...this.#open, ...waiting]) {
             const comments = sources.find((each) => each === draft.subject.comments) ?? byIdentity.get(identity);
             if (draft.ended || keptBy.get(draft)?.isCleared) {
@@ -128,27 +138,49 @@ export class Drafts {
         this.report();
         // The first listener takes the rejections that had none, so there is no listener before a comment is sent.
         const containers = this.#sent.size > 0 ? sources.map(containerOf) : [];
-        this.#rejections.forEach((stop, container) => containers.includes(container) || (stop(), this.#rejections.delete(container)));
-        containers.forEach((container) => this.#rejections.has(container)
-            || this.#rejections.set(container, container.onRejectedEdit((rejected) => this.#giveBack(container, rejected))));
+        this.#rejections.forEach(
+            (stop, container) => containers.includes(container) || (stop(), this.#rejections.delete(container)),
+        );
+        containers.forEach(
+            (container) =>
+                this.#rejections.has(container) ||
+                this.#rejections.set(
+                    container,
+                    container.onRejectedEdit((rejected) => this.#giveBack(container, rejected)),
+                ),
+        );
     }
 
     /** Writes a draft and returns the id of its thread, or else sets its error. */
     send(draft: Draft, item: Item): string | undefined {
         const { texts } = this.host;
-        const { subject: { comments, target, range, quote }, mentions } = draft;
+        const {
+            subject: { comments, target, range, quote },
+            mentions,
+        } = draft;
         // An internal reply to a suggestion or a shared thread is a new thread on the same subject.
-        const { thread, suggestion, suggestions }: Partial<Item> = comments.internal === item.comments?.internal ? item : {};
+        const { thread, suggestion, suggestions }: Partial<Item> =
+            comments.internal === item.comments?.internal ? item : {};
         const [body, place] = [draft.body.trim(), target ?? range?.()];
-        draft.error = !comments.canComment ? texts.commentNotAllowed : draft.needsAudience ? texts.chooseAudience
-            : body.length > MAX_BODY ? texts.commentTooLong(body.length, MAX_BODY)
-            : thread || suggestion || place ? undefined : texts.commentSubjectGone;
+        draft.error = !comments.canComment
+            ? texts.commentNotAllowed
+            : draft.needsAudience
+              ? texts.chooseAudience
+              : body.length > MAX_BODY
+                ? texts.commentTooLong(body.length, MAX_BODY)
+                : thread || suggestion || place
+                  ? undefined
+                  : texts.commentSubjectGone;
         if (draft.error !== undefined) {
             return undefined;
         }
         try {
             const edited = thread?.comments.find(({ id }) => id === draft.commentId);
-            const id = thread?.id ?? (suggestion ? suggestions!.comment(suggestion.id, comments, body, { mentions }) : comments.add(place!, body, { mentions, quote }));
+            const id =
+                thread?.id ??
+                (suggestion
+                    ? suggestions!.comment(suggestion.id, comments, body, { mentions })
+                    : comments.add(place!, body, { mentions, quote }));
             if (thread && !edited) {
                 containerOf(comments).edit(() => {
                     comments.reply(id, body, { mentions });
@@ -173,16 +205,24 @@ export class Drafts {
 
     #giveBack(container: Container, rejected: RejectedEdit): void {
         const { texts } = this.host;
-        const written = rejected.edits.map(({ operation }) => Object(operation) as { key: string; value?: { value?: { body?: string } } })
+        const written = rejected.edits
+            .map(({ operation }) => Object(operation) as { key: string; value?: { value?: { body?: string } } })
             .filter(({ value }) => value?.value?.body !== undefined);
         const returned = written.flatMap(({ key, value }) => {
             const sent = this.#sent.get(key);
             // Nobody would see the box of another text, so the status shows its comment.
-            return sent && this.#listed.has(identityOf(sent.subject.comments)) && sent.body.trim() === value!.value!.body && this.#sent.delete(key)
-                ? this.add({ ...sent, ended: false, error: `${texts.commentNotSaved} ${plainReason(rejected, texts)}` }) : [];
+            return sent &&
+                this.#listed.has(identityOf(sent.subject.comments)) &&
+                sent.body.trim() === value!.value!.body &&
+                this.#sent.delete(key)
+                ? this.add({ ...sent, ended: false, error: `${texts.commentNotSaved} ${plainReason(rejected, texts)}` })
+                : [];
         });
         if (returned.length > 0) {
-            markShown(container, rejected, { withWork: returned.length === written.length, settled: () => returned.every(({ ended }) => ended) });
+            markShown(container, rejected, {
+                withWork: returned.length === written.length,
+                settled: () => returned.every(({ ended }) => ended),
+            });
             this.host.update();
         }
     }

@@ -34,16 +34,33 @@ import { allowedChoices, Writing } from "./writing.js";
 /** Finds among the connected users and those whom the comments name. */
 function knownUsers(sources: readonly Comments[], query: string): Person[] {
     const plain = (text: string) => ` ${text.normalize("NFD").replaceAll(/\p{M}/gu, "").toLowerCase()}`;
-    const users = sources.flatMap((each) => [
-        ...each.threads().flatMap(({ comments }) => comments.flatMap(({ author, mentions = [] }) => [...mentions, author])),
-        ...containerOf(each).audience.members(),
-    ].filter(({ id }) => id !== internalsOf.get(each)!.user()?.id));
+    const users = sources.flatMap((each) =>
+        [
+            ...each
+                .threads()
+                .flatMap(({ comments }) => comments.flatMap(({ author, mentions = [] }) => [...mentions, author])),
+            ...containerOf(each).audience.members(),
+        ].filter(({ id }) => id !== internalsOf.get(each)!.user()?.id),
+    );
     return [...new Map(users.map(({ id, name }) => [id, { id, name }])).values()]
-        .filter(({ name }) => name !== "" && plain(name).includes(plain(query))).sort((one, other) => one.name.localeCompare(other.name));
+        .filter(({ name }) => name !== "" && plain(name).includes(plain(query)))
+        .sort((one, other) => one.name.localeCompare(other.name));
 }
 
 export class ThreadsElement extends BaseElement implements ThreadsProperties {
-    static override readonly properties = ["comments", "internalDocument", "suggestions", "editor", "editors", "form", "target", "users", "moderator", "layout", "selected"];
+    static override readonly properties = [
+        "comments",
+        "internalDocument",
+        "suggestions",
+        "editor",
+        "editors",
+        "form",
+        "target",
+        "users",
+        "moderator",
+        "layout",
+        "selected",
+    ];
     static override readonly observedAttributes = ["editor", "moderator", "layout", "selected"];
 
     declare comments: ThreadsProperties["comments"];
@@ -63,7 +80,10 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     readonly #parts = new Parts();
     readonly #decided = new LatestDecision(() => this.#undo(), this.update);
     readonly #link: PageLink = new PageLink(this, this.#places, {
-        open: () => this.#items.filter(({ resolved, comments }) => !resolved && !(comments?.internal && this.#toolbar.filter.hidesInternal)),
+        open: () =>
+            this.#items.filter(
+                ({ resolved, comments }) => !resolved && !(comments?.internal && this.#toolbar.filter.hidesInternal),
+            ),
         select: (item) => this.#selection.select(item),
         start: () => this.#act(() => this.#start()),
         step: (by) => this.#step(by, true),
@@ -74,16 +94,21 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     });
     readonly #toolbar: Toolbar = new Toolbar({
         act: (change) => this.#act(change),
-        relist: (change) => this.#act(() => {
-            change();
-            if (this.#toolbar.filter.apply(this.#items.filter(({ key }) => key === this.#selection.key)).length === 0) {
-                this.#selection.select(undefined);
-            }
-        }),
-        decide: (items, kind) => this.#act(() => {
-            this.#decided.set(decide(items, kind, this.texts, this.update));
-            this.#afterRender = () => this.#layout.list.focus({ preventScroll: true });
-        }),
+        relist: (change) =>
+            this.#act(() => {
+                change();
+                if (
+                    this.#toolbar.filter.apply(this.#items.filter(({ key }) => key === this.#selection.key)).length ===
+                    0
+                ) {
+                    this.#selection.select(undefined);
+                }
+            }),
+        decide: (items, kind) =>
+            this.#act(() => {
+                this.#decided.set(decide(items, kind, this.texts, this.update));
+                this.#afterRender = () => this.#layout.list.focus({ preventScroll: true });
+            }),
         start: () => this.#act(() => this.#start()),
         step: (by) => this.#step(by, false),
     });
@@ -98,7 +123,9 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         notify: (notice) => (this.#notice = notice),
         revealNotice: () => (this.#afterRender ??= () => this.#toolbar.feedback.scrollIntoView?.({ block: "nearest" })),
     });
-    readonly #writing: Writing = new Writing(this, this.#places, this.#drafts, this.#selection, (draft) => this.#focus(draft));
+    readonly #writing: Writing = new Writing(this, this.#places, this.#drafts, this.#selection, (draft) =>
+        this.#focus(draft),
+    );
     #items: readonly Item[] = [];
     #cards: readonly Card[] = [];
     #isInvalid = false;
@@ -120,7 +147,11 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             this.#origin = undefined;
         }
         if (this.#isInvalid) {
-            console.error("thalweg-threads: comments and suggestions must be instances of Comments and Suggestions, were", this.comments, this.suggestions);
+            console.error(
+                "thalweg-threads: comments and suggestions must be instances of Comments and Suggestions, were",
+                this.comments,
+                this.suggestions,
+            );
             return undefined;
         }
         const unfold = () => this.#act(() => this.#cards.forEach((card) => card.unfold()));
@@ -128,10 +159,19 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const follow = (id: string | undefined) => (this.#selection.expect(id), update());
         this.addEventListener("input", this.#drafts.report);
         this.addEventListener("keydown", this.#pressed);
-        return all(...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))), ...places.suggestions.map((each) => this.#watchSuggestions(each)),
-            this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), listen(globalThis, ["beforeprint"], unfold),
-            addListener(labelListeners, update), addListener(linkListeners, follow),
-            ...places.sources.map(containerOf).flatMap((each) => (each.disposed ? [] : [each.on("closed", update), each.on("connected", update)])));
+        return all(
+            ...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))),
+            ...places.suggestions.map((each) => this.#watchSuggestions(each)),
+            this.#link.watch(),
+            this.#layout.watch(),
+            this.#drafts.watch(places.sources),
+            listen(globalThis, ["beforeprint"], unfold),
+            addListener(labelListeners, update),
+            addListener(linkListeners, follow),
+            ...places.sources
+                .map(containerOf)
+                .flatMap((each) => (each.disposed ? [] : [each.on("closed", update), each.on("connected", update)])),
+        );
     }
 
     /* Typing a suggestion changes only its words, which must not update all other cards. */
@@ -139,23 +179,36 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const stateOf = () => String([suggestions.suggesting, suggestions.canEdit, suggestions.canSuggest]);
         let [list, state] = [suggestions.list(), stateOf()];
         const stop = watchSurroundings(suggestions, (isNear) => {
-            if (this.#cards.some((card) => card.item.suggestion && isNear(card.item.suggestion.id) && card.hasOtherResults)) {
+            if (
+                this.#cards.some(
+                    (card) => card.item.suggestion && isNear(card.item.suggestion.id) && card.hasOtherResults,
+                )
+            ) {
                 this.update();
             }
         });
-        return all(stop, suggestions.on("changed", () => {
-            const [previous, previousState] = [list, state];
-            [list, state] = [suggestions.list(), stateOf()];
-            const [changed, ...others] = list.filter((each, i) => each !== previous[i]);
-            const card = changed && this.#cards.find(({ item }) => item.suggestion?.id === changed.id);
-            if (card && others.length === 0 && list.length === previous.length && state === previousState && !groupInId(changed.id)
-                && !this.#cards.some(({ offers }) => offers.some(({ id }) => id === changed.id))) {
-                card.showSuggestion(changed);
-                this.#layout.cardChanged(card);
-            } else {
-                this.update();
-            }
-        }));
+        return all(
+            stop,
+            suggestions.on("changed", () => {
+                const [previous, previousState] = [list, state];
+                [list, state] = [suggestions.list(), stateOf()];
+                const [changed, ...others] = list.filter((each, i) => each !== previous[i]);
+                const card = changed && this.#cards.find(({ item }) => item.suggestion?.id === changed.id);
+                if (
+                    card &&
+                    others.length === 0 &&
+                    list.length === previous.length &&
+                    state === previousState &&
+                    !groupInId(changed.id) &&
+                    !this.#cards.some(({ offers }) => offers.some(({ id }) => id === changed.id))
+                ) {
+                    card.showSuggestion(changed);
+                    this.#layout.cardChanged(card);
+                } else {
+                    this.update();
+                }
+            }),
+        );
     }
 
     override disconnectedCallback(): void {
@@ -178,7 +231,10 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const suggestions = target ? [] : this.#places.suggestions;
         const { list, overflow } = this.#layout;
         const active = activeElement(this.ownerDocument) ?? null;
-        const [hadFocus, focused] = [this.contains(active), this.#cards.findIndex(({ element }) => element.contains(active))];
+        const [hadFocus, focused] = [
+            this.contains(active),
+            this.#cards.findIndex(({ element }) => element.contains(active)),
+        ];
         const previous = this.#cards[focused];
 
         const items = itemsOf(sources, suggestions, target);
@@ -188,17 +244,40 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.#places.hideInternal(this.#toolbar.filter.hidesInternal);
         this.#parts.begin();
         const matching = this.#toolbar.filter.apply(this.#items);
-        const cards = this.#cards = this.#cardsOf(items, new Set(matching), texts);
+        const cards = (this.#cards = this.#cardsOf(items, new Set(matching), texts));
         const current = this.#card;
 
-        const canStart = !target && (roots.length > 0 || ofTargets !== undefined) && sources.some(({ canComment }) => canComment);
-        const toolbar = this.#toolbar.show({
-            items: this.#items, matching, position: [cards.indexOf(current!), cards.length], hasComments: sources.length > 0, hasTarget: target !== undefined,
-            canStart, hasEditor: editors.length > 0, hasForm: form !== undefined, suggestions, notice: this.#notice,
-            hasInternal: sources.some(({ internal }) => internal), warning: internalProblem && texts[internalProblem], decided: this.#decided.show(texts),
-        }, texts);
-        setAttributes(list, { "role": "group", "tabindex": "-1", "aria-label": suggestions.length > 0 && sources.length === 0 ? texts.suggestions : texts.comments });
-        setChildren(list, cards.length > 0 ? [...cards.map(({ element }) => element), this.layout === "margin" && overflow] : [this.#placeholder(texts, canStart)]);
+        const canStart =
+            !target && (roots.length > 0 || ofTargets !== undefined) && sources.some(({ canComment }) => canComment);
+        const toolbar = this.#toolbar.show(
+            {
+                items: this.#items,
+                matching,
+                position: [cards.indexOf(current!), cards.length],
+                hasComments: sources.length > 0,
+                hasTarget: target !== undefined,
+                canStart,
+                hasEditor: editors.length > 0,
+                hasForm: form !== undefined,
+                suggestions,
+                notice: this.#notice,
+                hasInternal: sources.some(({ internal }) => internal),
+                warning: internalProblem && texts[internalProblem],
+                decided: this.#decided.show(texts),
+            },
+            texts,
+        );
+        setAttributes(list, {
+            "role": "group",
+            "tabindex": "-1",
+            "aria-label": suggestions.length > 0 && sources.length === 0 ? texts.suggestions : texts.comments,
+        });
+        setChildren(
+            list,
+            cards.length > 0
+                ? [...cards.map(({ element }) => element), this.layout === "margin" && overflow]
+                : [this.#placeholder(texts, canStart)],
+        );
         setChildren(this, [toolbar, list, this.#link.bubble]);
         this.#link.show(current?.item, texts);
         this.#layout.show(cards, current, texts);
@@ -211,7 +290,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         if (hadFocus && (activeElement(this.ownerDocument)?.contains(this) ?? true)) {
             const kept = cards.find((card) => card === previous);
             // Keys that were meant for a box must neither decide on a card, nor reach another audience.
-            const next = active!.matches("textarea") ? undefined : kept ?? cards[Math.min(focused, cards.length - 1)];
+            const next = active!.matches("textarea") ? undefined : (kept ?? cards[Math.min(focused, cards.length - 1)]);
             next?.element.focus({ preventScroll: true });
             // The margin may not display that card.
             refocus(list);
@@ -232,17 +311,28 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         }
         const draftsOf = (item: Item) => drafts.filter(({ key }) => key === item.key);
         const context: Context = {
-            texts, language: this.language, avatarOf: this.avatarOf,
+            texts,
+            language: this.language,
+            avatarOf: this.avatarOf,
             // A template writes the attribute with an empty value, or with that of a boolean.
             moderator: String(this.moderator ?? false) !== "false",
             sources: this.#places.sources,
             hasAudiences: this.#places.lacksInternal || this.#places.sources.some(({ internal }) => internal),
             update: this.update,
-            rights: String([this.#places.sources.map((each) => [each.canComment, each.internal, containerOf(each).disposed]),
-                this.#places.suggestions.map(({ canEdit, canSuggest }) => [canEdit, canSuggest])]),
+            rights: String([
+                this.#places.sources.map((each) => [each.canComment, each.internal, containerOf(each).disposed]),
+                this.#places.suggestions.map(({ canEdit, canSuggest }) => [canEdit, canSuggest]),
+            ]),
             // The users of the shared document may be customers, who cannot read an internal thread.
-            usersOf: ({ internal }) => (query, signal) =>
-                (this.users ? this.users(query, signal, { internal }) : knownUsers(this.#places.sources.filter((each) => each.internal || !internal), query)),
+            usersOf:
+                ({ internal }) =>
+                (query, signal) =>
+                    this.users
+                        ? this.users(query, signal, { internal })
+                        : knownUsers(
+                              this.#places.sources.filter((each) => each.internal || !internal),
+                              query,
+                          ),
             proposalOf: (item) => proposalOf(item, this.#places, texts, this.update),
             act: (change) => this.#act(change),
             finish: (card, change, others) => this.#act(() => this.#finish(card, change, others)),
@@ -251,8 +341,12 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             cancel: (draft) => this.#act(() => this.#end(draft)),
         };
         // The filter does not hide what the user has selected in the text, or has just written.
-        const shown = [...items.values()].filter((item) => draftsOf(item).length > 0
-            || (item.resolved === true) === this.#toolbar.showsResolved && (matching.has(item) || item.key === this.#selection.key));
+        const shown = [...items.values()].filter(
+            (item) =>
+                draftsOf(item).length > 0 ||
+                ((item.resolved === true) === this.#toolbar.showsResolved &&
+                    (matching.has(item) || item.key === this.#selection.key)),
+        );
         const ordered = inPageOrder(shown, (item) => this.#places.elementOf(item));
         const groups = groupsOf(ordered);
         return ordered.map((item) => {
@@ -261,7 +355,12 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             if (item.key === this.#selection.requested) {
                 card.unfold();
             }
-            card.show(item, draftsOf(item), context, item === group[0] || item.key === this.#selection.key ? group : []);
+            card.show(
+                item,
+                draftsOf(item),
+                context,
+                item === group[0] || item.key === this.#selection.key ? group : [],
+            );
             setAttributes(card.element, { "aria-current": item.key === this.#selection.key && "true" });
             return card;
         });
@@ -269,27 +368,49 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
     #placeholder(texts: Messages, canStart: boolean): HTMLElement {
         const [{ sources, suggestions }, { showsResolved, filter }] = [this.#places, this.#toolbar];
-        const title = this.#isInvalid ? texts.threadsUnavailable : filter.size > 0 ? texts.noMatchingThreads
-            : sources.length === 0 ? suggestions.length > 0 ? texts.noSuggestions : texts.loading : showsResolved ? texts.noResolvedThreads : texts.noThreads;
-        const hint = canStart && !showsResolved && filter.size === 0 && (this.#places.ofTargets ? texts.threadsHint : texts.selectWords);
-        return this.#parts.keep(this, [title, hint],
-            () => h("div", "empty", {}, icon(BUBBLE), h("div", this.#isInvalid ? "error" : "name", {}, title), hint));
+        const title = this.#isInvalid
+            ? texts.threadsUnavailable
+            : filter.size > 0
+              ? texts.noMatchingThreads
+              : sources.length === 0
+                ? suggestions.length > 0
+                    ? texts.noSuggestions
+                    : texts.loading
+                : showsResolved
+                  ? texts.noResolvedThreads
+                  : texts.noThreads;
+        const hint =
+            canStart &&
+            !showsResolved &&
+            filter.size === 0 &&
+            (this.#places.ofTargets ? texts.threadsHint : texts.selectWords);
+        return this.#parts.keep(this, [title, hint], () =>
+            h("div", "empty", {}, icon(BUBBLE), h("div", this.#isInvalid ? "error" : "name", {}, title), hint),
+        );
     }
 
     #createCard(): Card {
         const card = new Card();
         const { element } = card;
-        const choose = () => element.isConnected && (this.#selection.key !== card.item.key || this.#layout.isDismissed) && this.#go(card, false);
+        const choose = () =>
+            element.isConnected &&
+            (this.#selection.key !== card.item.key || this.#layout.isDismissed) &&
+            this.#go(card, false);
         element.addEventListener("click", (event) => event.defaultPrevented || choose());
         // Selecting moves cards, which must not happen between pressing and releasing a button of the mouse.
-        element.addEventListener("focusin", ({ target }) => (target as Element).matches(":focus-visible:not(select)") && choose());
+        element.addEventListener(
+            "focusin",
+            ({ target }) => (target as Element).matches(":focus-visible:not(select)") && choose(),
+        );
         return card;
     }
 
     /* The keys of a card also work on the buttons that go through the list. */
     readonly #pressed = (event: KeyboardEvent): void => {
         const [target, { key }] = [event.target as Element, event];
-        const card = this.#cards.find(({ element }) => element.contains(target)) ?? (target.closest(".thalweg-stepper") ? this.#card : undefined);
+        const card =
+            this.#cards.find(({ element }) => element.contains(target)) ??
+            (target.closest(".thalweg-stepper") ? this.#card : undefined);
         const [isOnCard, isCommand] = [target === card?.element, event.ctrlKey || event.metaKey];
         if (event.defaultPrevented || event.altKey || target.closest("textarea, select, .thalweg-audience")) {
             return;
@@ -309,9 +430,14 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         }
         if (key === "ArrowDown" || key === "ArrowUp") {
             this.#go(this.#cards[this.#cards.indexOf(card) + (key === "ArrowDown" ? 1 : -1)], true);
-        } else if (key === "Escape" ? !this.#return(card) : isCommand
-            // A key that is held down must not decide on items that the user has not seen.
-            ? event.repeat || !card.press(`Control+${key === "Delete" ? "Backspace" : key}`) : !(isOnCard && key === "Enter" && card.press(key))) {
+        } else if (
+            key === "Escape"
+                ? !this.#return(card)
+                : isCommand
+                  ? // A key that is held down must not decide on items that the user has not seen.
+                    event.repeat || !card.press(`Control+${key === "Delete" ? "Backspace" : key}`)
+                  : !(isOnCard && key === "Enter" && card.press(key))
+        ) {
             return;
         }
         event.preventDefault();
@@ -337,7 +463,10 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #step(by: number, takesFocus: boolean): void {
         const cards = this.#cards;
         const index = cards.indexOf(this.#card!);
-        this.#go(cards.at((index >= 0 ? index + by : this.#layout.startIndex() + Math.min(by, 0)) % cards.length), takesFocus);
+        this.#go(
+            cards.at((index >= 0 ? index + by : this.#layout.startIndex() + Math.min(by, 0)) % cards.length),
+            takesFocus,
+        );
     }
 
     #finish(card: Card, change: () => Decision | undefined, others: readonly Item[] = []): void {
@@ -345,7 +474,9 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const index = cards.indexOf(card);
         const next = cards[index + 1] ?? cards[index - 1];
         this.#decided.set(change());
-        this.#drafts.all.filter((draft) => draft.isFollowUp && !hasWords(draft)).forEach((draft) => this.#drafts.end(draft));
+        this.#drafts.all
+            .filter((draft) => draft.isFollowUp && !hasWords(draft))
+            .forEach((draft) => this.#drafts.end(draft));
         if (card.item.key === this.#selection.key || this.#layout.inMargin) {
             // Safari gives no focus to a button that is clicked.
             this.#go(next, !this.#toolbar.element.contains(activeElement(this.ownerDocument) ?? null));
@@ -357,7 +488,11 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             const decision = this.#decided.take();
             if (decision?.undo()) {
                 this.#toolbar.showsResolved = false;
-                this.#afterRender = () => this.#go(this.#cards.find(({ item }) => item.key === decision.key), true);
+                this.#afterRender = () =>
+                    this.#go(
+                        this.#cards.find(({ item }) => item.key === decision.key),
+                        true,
+                    );
             } else if (decision) {
                 this.#notice = this.texts.undoFailed;
             }
@@ -402,7 +537,11 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const { sources } = this.#places;
         const choices = this.target ? [] : allowedChoices(this.#link.choices(this.texts), sources);
         if (choices.length === 0) {
-            this.#notice = this.target ? "" : sources.some(({ canComment }) => canComment) ? this.texts.selectWords : this.texts.commentNotAllowed;
+            this.#notice = this.target
+                ? ""
+                : sources.some(({ canComment }) => canComment)
+                  ? this.texts.selectWords
+                  : this.texts.commentNotAllowed;
             return;
         }
         const active = activeElement(this.ownerDocument);

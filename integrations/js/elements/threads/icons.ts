@@ -1,4 +1,5 @@
-export const BUBBLE = "M3.5 2.5h9A1.5 1.5 0 0 1 14 4v6a1.5 1.5 0 0 1-1.5 1.5H8L5 14v-2.5H3.5A1.5 1.5 0 0 1 2 10V4a1.5 1.5 0 0 1 1.5-1.5z";
+export const BUBBLE =
+    "M3.5 2.5h9A1.5 1.5 0 0 1 14 4v6a1.5 1.5 0 0 1-1.5 1.5H8L5 14v-2.5H3.5A1.5 1.5 0 0 1 2 10V4a1.5 1.5 0 0 1 1.5-1.5z";
 export const ADD = `${BUBBLE}M8 5v4M6 7h4`;
 export const CHECK = "M3 8.5l3.5 3.5L13 4.5";
 export const PENCIL = "M2.5 13.5l.7-3.2L11 2.5 13.5 5l-7.8 7.8z";

@@ -20,13 +20,18 @@ export class InternalSource {
             changed();
         };
         const timer = setTimeout(() => report("unavailable"), NOTICE_DELAY_MILLIS);
-        Promise.resolve(given).then(async (opened) => {
-            const text = anchorsOf.get(shared)?.text;
-            this.comments = await opened?.comments({ ...(text && { text }), user: internalsOf.get(shared)!.user() });
-            report("settled");
-        }).catch((error: unknown) => {
-            console.warn("thalweg-threads: internalDocument has failed, or is no result of openInternal:", error);
-            report("unavailable");
-        });
+        Promise.resolve(given)
+            .then(async (opened) => {
+                const text = anchorsOf.get(shared)?.text;
+                this.comments = await opened?.comments({
+                    ...(text && { text }),
+                    user: internalsOf.get(shared)!.user(),
+                });
+                report("settled");
+            })
+            .catch((error: unknown) => {
+                console.warn("thalweg-threads: internalDocument has failed, or is no result of openInternal:", error);
+                report("unavailable");
+            });
     }
 }

@@ -24,12 +24,18 @@ export interface Item {
 }
 
 export const idOf = (item: Item | undefined): string | undefined => (item?.suggestion ?? item?.thread)?.id;
-export const hasId = (item: Item, id: string | undefined): boolean => id !== undefined && (item.thread?.id === id || item.suggestion?.id === id);
+export const hasId = (item: Item, id: string | undefined): boolean =>
+    id !== undefined && (item.thread?.id === id || item.suggestion?.id === id);
 export const isOfSuggestion = (key: string): boolean => key.endsWith(".");
 
-export function itemsOf(sources: readonly Comments[], suggested: readonly Suggestions[], target: Target | undefined): Map<string, Item> {
+export function itemsOf(
+    sources: readonly Comments[],
+    suggested: readonly Suggestions[],
+    target: Target | undefined,
+): Map<string, Item> {
     const items = new Map<string, Item>();
-    const haveOneText = (comments: Comments, suggestions: Suggestions) => anchorsOf.get(comments)?.text === suggesters.get(suggestions)!.string;
+    const haveOneText = (comments: Comments, suggestions: Suggestions) =>
+        anchorsOf.get(comments)?.text === suggesters.get(suggestions)!.string;
     for (const comments of sources.filter((each) => !isWithdrawn(each))) {
         const isKnown = suggested.some((each) => haveOneText(comments, each));
         const threads = !target ? comments.threads() : holdTarget(comments, target, "") ? comments.threads(target) : [];
@@ -38,8 +44,15 @@ export function itemsOf(sources: readonly Comments[], suggested: readonly Sugges
             const prefix = thread.id.slice(0, thread.id.indexOf(".") + 1);
             const key = prefix === "" || items.has(prefix) ? thread.id : prefix;
             // Declining an insertion leaves its thread open, but there is nothing left to discuss.
-            const resolved = thread.resolved !== undefined || prefix !== "" && thread.orphaned;
-            items.set(key, { key, comments, thread, resolved, decided: prefix !== "" && (isKnown || thread.orphaned), range: () => comments.range(thread.id) });
+            const resolved = thread.resolved !== undefined || (prefix !== "" && thread.orphaned);
+            items.set(key, {
+                key,
+                comments,
+                thread,
+                resolved,
+                decided: prefix !== "" && (isKnown || thread.orphaned),
+                range: () => comments.range(thread.id),
+            });
         }
     }
     for (const suggestions of suggested) {
@@ -47,7 +60,14 @@ export function itemsOf(sources: readonly Comments[], suggested: readonly Sugges
         for (const suggestion of suggestions.list()) {
             const key = prefixOf(suggestion.id);
             const discussed = items.get(key);
-            items.set(key, { key, comments: discussed?.comments ?? comments, suggestions, suggestion, thread: discussed?.thread, range: () => suggestions.range(suggestion.id) });
+            items.set(key, {
+                key,
+                comments: discussed?.comments ?? comments,
+                suggestions,
+                suggestion,
+                thread: discussed?.thread,
+                range: () => suggestions.range(suggestion.id),
+            });
         }
     }
     return items;
@@ -68,7 +88,14 @@ export function inPageOrder(items: readonly Item[], elementOf: (item: Item) => E
         return { item, element, position, time, group: element ? 1 : !target ? 2 : target.part === "" ? 0 : 3 };
     });
     const compare = (one: Element | undefined, other: Element | undefined) =>
-        (one === other ? 0 : one!.compareDocumentPosition(other!) & Node.DOCUMENT_POSITION_FOLLOWING ? -1 : 1);
-    return places.sort((one, other) => one.group - other.group || compare(one.element, other.element) || one.position - other.position || one.time - other.time)
+        one === other ? 0 : one!.compareDocumentPosition(other!) & Node.DOCUMENT_POSITION_FOLLOWING ? -1 : 1;
+    return places
+        .sort(
+            (one, other) =>
+                one.group - other.group ||
+                compare(one.element, other.element) ||
+                one.position - other.position ||
+                one.time - other.time,
+        )
         .map(({ item }) => item);
 }

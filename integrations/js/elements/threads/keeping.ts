@@ -15,8 +15,24 @@ import { containerOf, findWords, holdTarget, type Subject } from "./subjects.js"
 const inUse = new Set<KeptValues>();
 const keepers = new WeakMap<object, Keeper>();
 
-function toKept({ key, body, subject: { quote, target, from, around, range }, choices, commentId, mentions, needsAudience }: Draft): Kept {
-    const context = JSON.stringify({ target, from: range?.()?.from ?? from, around, isNew: choices && true, commentId, mentions, needsAudience: needsAudience || undefined });
+function toKept({
+    key,
+    body,
+    subject: { quote, target, from, around, range },
+    choices,
+    commentId,
+    mentions,
+    needsAudience,
+}: Draft): Kept {
+    const context = JSON.stringify({
+        target,
+        from: range?.()?.from ?? from,
+        around,
+        isNew: choices && true,
+        commentId,
+        mentions,
+        needsAudience: needsAudience || undefined,
+    });
     return { name: key, text: body, label: quote, context };
 }
 
@@ -29,10 +45,19 @@ function toDraft({ name: key, text: body, label: quote = "", context }: Kept, co
         console.warn("Thalweg could not read where an unsent comment belongs:", error);
     }
     const { target, from, around, isNew, commentId, mentions, needsAudience } = stored;
-    const subject: Subject = (target ? holdTarget(comments, target as ThreadTarget, quote)
-        : typeof from === "number" ? findWords(comments, { quote, from, around: surroundingsOf({ text: "", quote, around: around as never }) }) : undefined) ?? { comments, quote };
-    return { key, body, subject, mentions: mentionsOf({ body, mentions }), ...(isNew === true && { choices: [subject], needsAudience: needsAudience === true }),
-        ...(typeof commentId === "string" && { commentId }) };
+    const subject: Subject = (target
+        ? holdTarget(comments, target as ThreadTarget, quote)
+        : typeof from === "number"
+          ? findWords(comments, { quote, from, around: surroundingsOf({ text: "", quote, around: around as never }) })
+          : undefined) ?? { comments, quote };
+    return {
+        key,
+        body,
+        subject,
+        mentions: mentionsOf({ body, mentions }),
+        ...(isNew === true && { choices: [subject], needsAudience: needsAudience === true }),
+        ...(typeof commentId === "string" && { commentId }),
+    };
 }
 
 /** The unsent comments on one text of a container, or on its targets. */
@@ -49,7 +74,9 @@ export class Keeper {
 
     private constructor(private readonly comments: Comments) {
         const [container, { part, url }] = [containerOf(comments), internalsOf.get(comments)!.anchors];
-        this.#device = workOf(container).isDraft ? undefined : new KeptValues(container, `comments/${encodeURIComponent(part + url)}/`);
+        this.#device = workOf(container).isDraft
+            ? undefined
+            : new KeptValues(container, `comments/${encodeURIComponent(part + url)}/`);
     }
 
     /** Whether a logout has deleted its comments. Ask only while it has one. */
@@ -61,7 +88,10 @@ export class Keeper {
     load(receive: (draft: Draft) => void): void {
         const container = containerOf(this.comments);
         if (!this.#loaded && !container.disposed && this.#device) {
-            this.#loaded = this.#device.take(() => (container.disposed ? undefined : [...inUse]), (value) => receive(toDraft(value, this.comments)));
+            this.#loaded = this.#device.take(
+                () => (container.disposed ? undefined : [...inUse]),
+                (value) => receive(toDraft(value, this.comments)),
+            );
         }
     }
 
@@ -71,7 +101,12 @@ export class Keeper {
         if (kept.text !== known?.text || kept.context !== known.context) {
             this.#drafts.set(draft, kept);
             // The storage of a tab ends with it.
-            workOf(container).set(draft, { kind: "comment", text: draft.body, stored: this.#write() && hasStore(container), discard });
+            workOf(container).set(draft, {
+                kind: "comment",
+                text: draft.body,
+                stored: this.#write() && hasStore(container),
+                discard,
+            });
         }
     }
 

@@ -48,7 +48,12 @@ export class Layout {
     #sizes: ResizeObserver | undefined;
     readonly #timers = new Map<number, ReturnType<typeof setTimeout>>();
 
-    constructor(private readonly host: HTMLElement & ThreadsProperties, private readonly toolbar: Toolbar, private readonly places: Places, private readonly actions: Actions) {
+    constructor(
+        private readonly host: HTMLElement & ThreadsProperties,
+        private readonly toolbar: Toolbar,
+        private readonly places: Places,
+        private readonly actions: Actions,
+    ) {
         this.#margin = new Margin(this.list, toolbar.element, places, actions.go);
         this.#sheet = new Sheet(this.list, toolbar, actions.step, actions.deselect);
     }
@@ -68,29 +73,43 @@ export class Layout {
         const on = (target: EventTarget | null | undefined, type: string, listener: (event: Event) => unknown) =>
             target?.addEventListener(type, listener, { signal: stopped.signal, capture: true });
         const root = host.getRootNode();
-        const inPage = ({ target }: Event) => !host.contains(target as Node) && places.roots.some((each) => each.contains(target as Node));
+        const inPage = ({ target }: Event) =>
+            !host.contains(target as Node) && places.roots.some((each) => each.contains(target as Node));
         const soon = () => this.#placeAfter(SCROLL_MILLIS);
         // Scrolling does not leave a shadow tree.
-        [root, window].forEach((each) => on(each, "scroll", () => (this.inMargin || this.#isNarrow && !this.#sheet.isOpen) && soon()));
+        [root, window].forEach((each) =>
+            on(each, "scroll", () => (this.inMargin || (this.#isNarrow && !this.#sheet.isOpen)) && soon()),
+        );
         on(window, "resize", soon);
         on(globalThis.visualViewport, "resize", () => this.#place(true));
         on(globalThis.visualViewport, "scroll", () => this.#sheet.isOpen && this.#place());
         on(root, "beforeinput", (event) => inPage(event) && this.dismiss());
         on(root, "keydown", (event) => (event as KeyboardEvent).key === "Escape" && inPage(event) && this.dismiss());
-        on(root, "keyup", (event) => isDocked(this.toolbar.element) && inPage(event) && uncover(this.toolbar.element, event.target as HTMLElement));
+        on(
+            root,
+            "keyup",
+            (event) =>
+                isDocked(this.toolbar.element) &&
+                inPage(event) &&
+                uncover(this.toolbar.element, event.target as HTMLElement),
+        );
         let pressed: EventTarget | null;
         on(root, "pointerdown", ({ target }) => (pressed = target));
         on(root, "click", (event) => {
             if (inPage(event)) {
                 this.#isTyping = false;
                 soon();
-            } else if ((this.inMargin || this.#sheet.isOpen) && event.target === pressed && (pressed as Node).contains(this.list)) {
+            } else if (
+                (this.inMargin || this.#sheet.isOpen) &&
+                event.target === pressed &&
+                (pressed as Node).contains(this.list)
+            ) {
                 // This is the background of the page or of the margin.
                 this.actions.deselect();
             }
         });
         // The DOMs of unit tests have no layout.
-        const sizes = this.#sizes = globalThis.ResizeObserver && new ResizeObserver(() => this.#placeAfter(0, true));
+        const sizes = (this.#sizes = globalThis.ResizeObserver && new ResizeObserver(() => this.#placeAfter(0, true)));
         [this.list, this.#current?.element, ...places.roots].forEach((element) => element && sizes?.observe(element));
         return () => {
             stopped.abort();
@@ -129,17 +148,23 @@ export class Layout {
 
     #placeAfter(millis: number, isResized = false): void {
         if (this.host.layout === "margin" && !this.#timers.has(millis)) {
-            this.#timers.set(millis, setTimeout(() => {
-                this.#timers.delete(millis);
-                this.#place(isResized && this.#current?.element.matches(":focus-within") === true);
-            }, millis));
+            this.#timers.set(
+                millis,
+                setTimeout(() => {
+                    this.#timers.delete(millis);
+                    this.#place(isResized && this.#current?.element.matches(":focus-within") === true);
+                }, millis),
+            );
         }
     }
 
     /** Call it when the list has these cards. */
     show(cards: readonly Card[], current: Card | undefined, texts: Messages): void {
         const previous = this.#current;
-        const hasMoved = current !== previous || cards.length !== this.#cards.length || cards.some((card, i) => card !== this.#cards[i]);
+        const hasMoved =
+            current !== previous ||
+            cards.length !== this.#cards.length ||
+            cards.some((card, i) => card !== this.#cards[i]);
         [this.#cards, this.#current, this.#texts] = [cards, current, texts];
         if (previous && previous !== current) {
             this.#sizes?.unobserve(previous.element);
@@ -167,7 +192,11 @@ export class Layout {
         this.inMargin = roots.length > 0 && isBeside(host, roots[0]);
         this.#isNarrow = roots.length > 0 && !this.inMargin && !host.target && host.getClientRects().length > 0;
         list.classList.toggle("thalweg-margin", this.inMargin);
-        const isOther = this.#sheet.show(this.#isNarrow && !this.#isTyping ? current : undefined, [cards.indexOf(current!), cards.length], this.#texts);
+        const isOther = this.#sheet.show(
+            this.#isNarrow && !this.#isTyping ? current : undefined,
+            [cards.indexOf(current!), cards.length],
+            this.#texts,
+        );
         this.toolbar.element.classList.toggle("thalweg-narrow", this.#isNarrow);
         dock(this.toolbar.element, host, this.#isNarrow && !this.#sheet.isOpen ? roots : []);
         if (this.#sheet.isOpen && (isOther || reveals)) {
@@ -189,12 +218,22 @@ export class Layout {
         const editor = places.editorAround(activeElement(this.host.ownerDocument));
         const caret = adaptersOf(editor)[0]?.selection();
         if (!caret) {
-            return Math.max(0, this.#isNarrow ? this.#cards.findIndex(({ item }) => (extentOf(places.spotOf(item))?.bottom ?? 0) > 0) : this.#cards.indexOf(this.#margin.first!));
+            return Math.max(
+                0,
+                this.#isNarrow
+                    ? this.#cards.findIndex(({ item }) => (extentOf(places.spotOf(item))?.bottom ?? 0) > 0)
+                    : this.#cards.indexOf(this.#margin.first!),
+            );
         }
-        return Math.max(0, this.#cards.findIndex(({ item }) => {
-            const element = places.elementOf(item);
-            return element === editor ? positionOf(item)! >= caret.from : element && editor!.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING;
-        }));
+        return Math.max(
+            0,
+            this.#cards.findIndex(({ item }) => {
+                const element = places.elementOf(item);
+                return element === editor
+                    ? positionOf(item)! >= caret.from
+                    : element && editor!.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING;
+            }),
+        );
     }
 
     /**

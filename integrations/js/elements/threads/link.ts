@@ -33,7 +33,12 @@ interface Actions {
 
 export class PageLink {
     /** The button at selected words. Keyboards and screen readers have the one in the toolbar. */
-    readonly bubble = h("div", "bubble", { "popover": "manual", "aria-hidden": "true" }, iconButton(ADD, "", () => this.actions.start()));
+    readonly bubble = h(
+        "div",
+        "bubble",
+        { "popover": "manual", "aria-hidden": "true" },
+        iconButton(ADD, "", () => this.actions.start()),
+    );
     #current: Item | undefined;
     #marked: Place | undefined;
     /* The editor, and the control or row, in which the user was last. */
@@ -44,7 +49,11 @@ export class PageLink {
     #dragging = false;
     #frame = 0;
 
-    constructor(private readonly host: HTMLElement & ThreadsProperties & { update(): void }, private readonly places: Places, private readonly actions: Actions) {
+    constructor(
+        private readonly host: HTMLElement & ThreadsProperties & { update(): void },
+        private readonly places: Places,
+        private readonly actions: Actions,
+    ) {
         this.bubble.addEventListener("mousedown", (event) => event.preventDefault());
     }
 
@@ -53,19 +62,35 @@ export class PageLink {
         const stopped = new AbortController();
         const options = { signal: stopped.signal, capture: true };
         const root = host.getRootNode();
-        ["pointerdown", "pointerup", "pointercancel", "focusin", "focusout", "input", "keyup"].forEach((type) => root.addEventListener(type, (event) => this.#follow(event), options));
+        ["pointerdown", "pointerup", "pointercancel", "focusin", "focusout", "input", "keyup"].forEach((type) =>
+            root.addEventListener(type, (event) => this.#follow(event), options),
+        );
         root.addEventListener("keydown", (event) => this.#shortcut(event as KeyboardEvent), options);
         root.addEventListener("scroll", () => this.#refreshSoon(), options);
         addEventListener("resize", () => this.#refreshSoon(), options);
         // A selection would show what an internal thread is about. Hiding it only for those would show that there is one.
-        host.addEventListener("focusin", () => {
-            const shown = [...places.sources.map(containerOf).map((each) => sharedOf.get(each) ?? each), ...places.suggestions.map((each) => suggesters.get(each)!.string)];
-            selectionHiders.forEach((hide) => hide(shown));
-        }, options);
-        places.form?.addEventListener("input", ({ target }) => host.contains(target as Node) || actions.entered(), options);
+        host.addEventListener(
+            "focusin",
+            () => {
+                const shown = [
+                    ...places.sources.map(containerOf).map((each) => sharedOf.get(each) ?? each),
+                    ...places.suggestions.map((each) => suggesters.get(each)!.string),
+                ];
+                selectionHiders.forEach((hide) => hide(shown));
+            },
+            options,
+        );
+        places.form?.addEventListener(
+            "input",
+            ({ target }) => host.contains(target as Node) || actions.entered(),
+            options,
+        );
         const controlsChanged = () => (places.forget(), host.update());
-        const rows = new MutationObserver((records) => records.some(({ addedNodes }) =>
-            [...addedNodes].some((node) => editedBy.has(node as Element))) && controlsChanged());
+        const rows = new MutationObserver(
+            (records) =>
+                records.some(({ addedNodes }) => [...addedNodes].some((node) => editedBy.has(node as Element))) &&
+                controlsChanged(),
+        );
         if (places.form) {
             rows.observe(places.form, { childList: true, subtree: true });
         }
@@ -79,24 +104,35 @@ export class PageLink {
                 controlsChanged();
             }
         };
-        return all(() => stopped.abort(), () => rows.disconnect(), addListener(adapterListeners, changed), () => {
-            cancelAnimationFrame(this.#frame);
-            this.#frame = 0;
-            this.#mark(undefined);
-            places.hideInternal(false);
-        });
+        return all(
+            () => stopped.abort(),
+            () => rows.disconnect(),
+            addListener(adapterListeners, changed),
+            () => {
+                cancelAnimationFrame(this.#frame);
+                this.#frame = 0;
+                this.#mark(undefined);
+                places.hideInternal(false);
+            },
+        );
     }
 
     choices(texts: Messages): Subject[] {
         const { editors } = this.places;
-        return this.places.choices(editors.find((each) => each === this.#editor) ?? editors[0], this.#visited,
-            this.#isChosen || this.#visited?.matches(":focus-within") === true, texts);
+        return this.places.choices(
+            editors.find((each) => each === this.#editor) ?? editors[0],
+            this.#visited,
+            this.#isChosen || this.#visited?.matches(":focus-within") === true,
+            texts,
+        );
     }
 
     #follow({ type, target }: Event): void {
         const { places, actions } = this;
         const element = target as Element;
-        this.#dragging = type.startsWith("pointer") ? type === "pointerdown" && !this.bubble.contains(element) : this.#dragging;
+        this.#dragging = type.startsWith("pointer")
+            ? type === "pointerdown" && !this.bubble.contains(element)
+            : this.#dragging;
         this.#refreshSoon();
         if (this.host.contains(element) || type === "focusout" || type === "pointercancel") {
             return;
@@ -105,7 +141,7 @@ export class PageLink {
         const bound = !editor && places.form?.contains(element) ? boundAt(element) : undefined;
         this.#editor = editor ?? this.#editor;
         if (bound) {
-            this.#isChosen = type === "pointerdown" || type === "input" || this.#isChosen && bound === this.#visited;
+            this.#isChosen = type === "pointerdown" || type === "input" || (this.#isChosen && bound === this.#visited);
             this.#visited = bound;
             actions.select(places.itemAt(bound, actions.open()));
         } else if (editor || type === "pointerup" || type === "input") {
@@ -122,7 +158,14 @@ export class PageLink {
     #shortcut(event: KeyboardEvent): void {
         const target = event.target as Node;
         // With Ctrl and Alt, some keyboards type a character with these keys.
-        const key = !event.altKey || event.defaultPrevented ? "" : event.metaKey ? event.code.replace("Key", "").toLowerCase() : event.ctrlKey ? event.key : "";
+        const key =
+            !event.altKey || event.defaultPrevented
+                ? ""
+                : event.metaKey
+                  ? event.code.replace("Key", "").toLowerCase()
+                  : event.ctrlKey
+                    ? event.key
+                    : "";
         const inPage = key !== "" && this.places.roots.some((each) => each.contains(target));
         if (key === "m" && inPage) {
             event.preventDefault();
@@ -165,7 +208,9 @@ export class PageLink {
     /** Moves the focus to the words or the control of an item, and leaves the selected one as it is. Returns whether it has. */
     returnTo(item: Item): boolean {
         const hasMoved = this.places.focus(item);
-        this.#idsAtSelection = adaptersOf(this.places.elementOf(item)).flatMap((adapter) => adapter.ids()).join();
+        this.#idsAtSelection = adaptersOf(this.places.elementOf(item))
+            .flatMap((adapter) => adapter.ids())
+            .join();
         return hasMoved;
     }
 
@@ -190,7 +235,11 @@ export class PageLink {
 
     /** Call it after each update of the element, with the selected item. */
     show(current: Item | undefined, texts: Messages): void {
-        setAttributes(this.bubble.firstElementChild!, { "title": texts.addComment, "aria-label": false, "tabindex": "-1" });
+        setAttributes(this.bubble.firstElementChild!, {
+            "title": texts.addComment,
+            "aria-label": false,
+            "tabindex": "-1",
+        });
         this.#current = current;
         this.#refreshSoon();
     }

@@ -35,7 +35,12 @@ export class Margin {
     /** The first card whose words are in the window or after it, if that is near. */
     first: Card | undefined;
 
-    constructor(private readonly list: HTMLElement, private readonly toolbar: HTMLElement, private readonly places: Places, go: (card: Card) => void) {
+    constructor(
+        private readonly list: HTMLElement,
+        private readonly toolbar: HTMLElement,
+        private readonly places: Places,
+        go: (card: Card) => void,
+    ) {
         this.#more = [new More(go), new More(go)];
         this.overflow = h("div", "overflow", {}, ...this.#more.map(({ element }) => element));
     }
@@ -58,7 +63,13 @@ export class Margin {
         return { top: top - 1, bottom: top };
     }
 
-    #entriesOf(cards: readonly Card[], tops: readonly number[], current: Card | undefined, folded: number, limit: number): Entry[] {
+    #entriesOf(
+        cards: readonly Card[],
+        tops: readonly number[],
+        current: Card | undefined,
+        folded: number,
+        limit: number,
+    ): Entry[] {
         const { top: origin, width } = this.list.getBoundingClientRect();
         if (`${width} ${limit}` !== this.#size) {
             [this.#size, this.#heights] = [`${width} ${limit}`, new WeakMap()];
@@ -78,10 +89,17 @@ export class Margin {
             return isUnknown;
         });
         unknown.forEach((card) => this.#heights.set(card.contents, card.element.offsetHeight));
-        return cards.map((card, i) => {
-            const height = this.#heights.get(card.contents)!;
-            return { card, wanted: tops[i]! - GAP, height, least: card === current || card.isInUse ? height : folded };
-        }).sort((one, other) => one.wanted - other.wanted);
+        return cards
+            .map((card, i) => {
+                const height = this.#heights.get(card.contents)!;
+                return {
+                    card,
+                    wanted: tops[i]! - GAP,
+                    height,
+                    least: card === current || card.isInUse ? height : folded,
+                };
+            })
+            .sort((one, other) => one.wanted - other.wanted);
     }
 
     layOut(cards: readonly Card[], current: Card | undefined, texts: Messages): void {
@@ -97,12 +115,24 @@ export class Margin {
             const stays = card === current || card.element.matches(":focus-within");
             const { top, bottom } = stays || isNear(card.item) ? this.#extentOf(card) : { top: Infinity, bottom: 0 };
             // Long words that begin above the window have their card at its top.
-            return stays || bottom > view.top - size && top < view.bottom + size ? { card, top: bottom > view.top ? Math.max(top, view.top + GAP) : top } : [];
+            return stays || (bottom > view.top - size && top < view.bottom + size)
+                ? { card, top: bottom > view.top ? Math.max(top, view.top + GAP) : top }
+                : [];
         });
         const limit = Math.max(MIN_LIMIT, Math.round(size - this.toolbar.offsetHeight - row * 3));
-        const entries = this.#entriesOf(near.map(({ card }) => card), near.map(({ top }) => top), current, folded, limit);
+        const entries = this.#entriesOf(
+            near.map(({ card }) => card),
+            near.map(({ top }) => top),
+            current,
+            folded,
+            limit,
+        );
         this.first = entries.find(({ wanted }) => wanted >= view.top)?.card;
-        const slots = arrange(entries, entries.find(({ card }) => card === current), { ...view, origin, start });
+        const slots = arrange(
+            entries,
+            entries.find(({ card }) => card === current),
+            { ...view, origin, start },
+        );
         const focused = entries.find(({ card }) => card.element.matches(":focus-within"));
         if (focused && slots.every((slot) => slot.box !== focused || "count" in slot)) {
             slots.push({ box: focused, top: focused.wanted, height: focused.height });

@@ -22,7 +22,7 @@ export function resultsOf({ suggestions, suggestion }: Item, texts: Messages): s
     };
     return [
         ...sentence([id, ...offers], texts.acceptingGives),
-        ...offers.length > 0 && suggestions!.canEdit ? sentence([id], texts.acceptingAloneGives) : [],
+        ...(offers.length > 0 && suggestions!.canEdit ? sentence([id], texts.acceptingAloneGives) : []),
         ...sentence([], texts.decliningGives),
     ];
 }
@@ -32,7 +32,10 @@ export function resultsOf({ suggestions, suggestion }: Item, texts: Messages): s
  *
  * @param listener is called in a microtask, with a test for the ids of these suggestions
  */
-export function watchSurroundings(suggestions: Suggestions, listener: (isNear: (id: string) => boolean) => void): Unsubscribe {
+export function watchSurroundings(
+    suggestions: Suggestions,
+    listener: (isNear: (id: string) => boolean) => void,
+): Unsubscribe {
     const runs = runsOf.get(suggestions)!;
     return runs.text.on("changed", ({ edits }) => {
         if (runs.isEmpty) {
@@ -40,7 +43,9 @@ export function watchSurroundings(suggestions: Suggestions, listener: (isNear: (
         }
         const near = runs.near(edits, NUMBER_REACH);
         if (!near || near.length > 0) {
-            queueMicrotask(() => listener((id) => !near || near.some(({ entries }) => entries.some((entry) => entry.id === id))));
+            queueMicrotask(() =>
+                listener((id) => !near || near.some(({ entries }) => entries.some((entry) => entry.id === id))),
+            );
         }
     });
 }

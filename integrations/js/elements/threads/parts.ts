@@ -10,8 +10,9 @@ export class Parts {
 
     keep<Part>(key: unknown, dependencies: readonly unknown[], create: () => Part): Part {
         const known = this.#present.get(key) ?? this.#previous.get(key);
-        const isValid = known?.[0].length === dependencies.length && known[0].every((each, i) => each === dependencies[i]);
-        const part = isValid ? known[1] as Part : create();
+        const isValid =
+            known?.[0].length === dependencies.length && known[0].every((each, i) => each === dependencies[i]);
+        const part = isValid ? (known[1] as Part) : create();
         this.#present.set(key, [dependencies, part]);
         return part;
     }

@@ -27,7 +27,10 @@ export class Picker {
     /* Whether the user has pressed Enter during the search. That picks its result if there is only one. */
     #confirmed = false;
 
-    constructor(private readonly input: HTMLElement, private readonly options: PickerOptions) {
+    constructor(
+        private readonly input: HTMLElement,
+        private readonly options: PickerOptions,
+    ) {
         this.#box.addEventListener("mousedown", (event) => event.preventDefault());
     }
 
@@ -36,7 +39,7 @@ export class Picker {
             return;
         }
         this.#search?.abort();
-        const { signal } = this.#search = new AbortController();
+        const { signal } = (this.#search = new AbortController());
         const texts = messagesFor(languageOf(this.input));
         [this.#query, this.#found, this.#confirmed] = [query, undefined, false];
         this.input.addEventListener("blur", () => this.close(), { signal });
@@ -69,12 +72,21 @@ export class Picker {
 
     #show(users: readonly Person[], label: string): void {
         const options = users.map((user, i) => {
-            const option = h("div", "", { role: "option", id: `${this.#id}-${i}` }, avatar(user, this.options.avatarOf), h("bdi", "", {}, user.name));
+            const option = h(
+                "div",
+                "",
+                { role: "option", id: `${this.#id}-${i}` },
+                avatar(user, this.options.avatarOf),
+                h("bdi", "", {}, user.name),
+            );
             option.addEventListener("click", () => this.#pick(user));
             return option;
         });
-        this.#box.replaceChildren(users.length > 0 ? h("div", "", { "role": "listbox", "id": this.#id, "aria-label": label }, ...options)
-            : h("div", "muted", { role: "status", id: this.#id }, label));
+        this.#box.replaceChildren(
+            users.length > 0
+                ? h("div", "", { "role": "listbox", "id": this.#id, "aria-label": label }, ...options)
+                : h("div", "muted", { role: "status", id: this.#id }, label),
+        );
         if (!this.#box.isConnected) {
             this.input.after(this.#box);
         }
@@ -110,7 +122,7 @@ export class Picker {
             this.#activate((this.#index + (key === "ArrowDown" ? 1 : found.length - 1)) % found.length);
         } else if (found?.length && (key === "Enter" || key === "Tab")) {
             this.#pick(found[this.#index]!);
-        } else if (key === "Escape" || key === "Enter" && found) {
+        } else if (key === "Escape" || (key === "Enter" && found)) {
             this.close();
         } else if (key === "Enter") {
             this.#confirmed = true;

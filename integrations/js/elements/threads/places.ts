@@ -20,32 +20,44 @@ const MAX_ROW_NAME = 40;
 /* A larger form offers its rows, but of their fields only those in the row where the user was. */
 const MAX_CHOICES = 100;
 
-const boundIn = (root: Element | undefined) => (root ? [root, ...root.querySelectorAll("*")].filter((element) => editedBy.has(element)) : []);
+const boundIn = (root: Element | undefined) =>
+    root ? [root, ...root.querySelectorAll("*")].filter((element) => editedBy.has(element)) : [];
 const isRow = (element: Element) => editedBy.has(element) && editedBy.get(element)!.field === undefined;
 const nearest = (element: Element | null | undefined, matches: (element: Element) => boolean): Element | undefined =>
-    (!element ? undefined : matches(element) ? element : nearest(element.parentElement, matches));
+    !element ? undefined : matches(element) ? element : nearest(element.parentElement, matches);
 const rowOf = (element: Element | undefined) => nearest(element, isRow);
 
 /** Returns the bound control or row that an element is, labels, or is inside. */
-export const boundAt = (element: Element): Element | undefined => nearest(element.closest("label")?.control ?? element, (each) => editedBy.has(each));
+export const boundAt = (element: Element): Element | undefined =>
+    nearest(element.closest("label")?.control ?? element, (each) => editedBy.has(each));
 
 /* A component of a library has its control inside. */
-const controlIn = (element: Element) => element.querySelector(":is(input, textarea, select, [role=combobox]):not([type=hidden], [aria-hidden=true])") ?? element;
+const controlIn = (element: Element) =>
+    element.querySelector(":is(input, textarea, select, [role=combobox]):not([type=hidden], [aria-hidden=true])") ??
+    element;
 
 /* A row is named after its first text, because its position changes. A hidden field in it is no target, and must not be quoted. */
 export function labelOf(element: Element, comments: Comments, texts: Messages): string {
     const row = rowOf(element);
     const edited = editedBy.get(element);
     // Several checkboxes of one field have the label of their group.
-    const choices = element.matches("[type=checkbox]") ? boundIn(element.closest("fieldset, [role=group]") ?? element) : [element];
+    const choices = element.matches("[type=checkbox]")
+        ? boundIn(element.closest("fieldset, [role=group]") ?? element)
+        : [element];
     const controls = choices.filter((each) => editedBy.get(each) === edited);
-    const field = element === row ? "" : originOf(controls).label ?? originOf([controlIn(element)]).label ?? edited!.field!;
+    const field =
+        element === row ? "" : (originOf(controls).label ?? originOf([controlIn(element)]).label ?? edited!.field!);
     if (!row) {
         return field;
     }
-    const first = (boundIn(row).filter((each) => !isRow(each) && holdTarget(comments, editedBy.get(each)!, "")).map(controlIn) as HTMLInputElement[])
-        .find((each) => /^(?:text|output)/.test(each.type) && each.value !== "" && !originOf([each]).secret);
-    const name = first ? shortened(first.value, MAX_ROW_NAME) : texts.rowLabel([...row.parentElement!.children].filter(isRow).indexOf(row) + 1);
+    const first = (
+        boundIn(row)
+            .filter((each) => !isRow(each) && holdTarget(comments, editedBy.get(each)!, ""))
+            .map(controlIn) as HTMLInputElement[]
+    ).find((each) => /^(?:text|output)/.test(each.type) && each.value !== "" && !originOf([each]).secret);
+    const name = first
+        ? shortened(first.value, MAX_ROW_NAME)
+        : texts.rowLabel([...row.parentElement!.children].filter(isRow).indexOf(row) + 1);
     return field ? `${name} · ${field}` : name;
 }
 
@@ -59,7 +71,7 @@ function domOf(given: ThreadsProperties["editor"], host: Element): HTMLElement |
     }
 }
 
-export const adaptersOf = (editor: Element | undefined): EditorAdapter[] => [...editorAdapters.get(editor!) ?? []];
+export const adaptersOf = (editor: Element | undefined): EditorAdapter[] => [...(editorAdapters.get(editor!) ?? [])];
 
 export class Places {
     sources: readonly Comments[] = [];
@@ -73,35 +85,62 @@ export class Places {
     readonly #parts = new Parts();
 
     /** @param changed is called when {@link read} would have another result, although the properties are the same */
-    constructor(private readonly host: Element & ThreadsProperties, private readonly changed: () => void) {}
+    constructor(
+        private readonly host: Element & ThreadsProperties,
+        private readonly changed: () => void,
+    ) {}
 
     /** Reads the properties of the element, and the plugins of its editors. Returns whether the properties are valid. */
     read(): boolean {
         const { comments, internalDocument, suggestions, editor, editors } = this.host;
-        const [given, single, several] = [[comments].flat().filter((each) => each != null), domOf(editor, this.host), [editors].flat().map((each) => domOf(each, this.host))];
-        const adapters = [...adaptersOf(single).filter(({ source }) => madeByEditors.has(source)), ...several.flatMap(adaptersOf)];
-        const isValid = given.every((each) => internalsOf.has(each)) && (suggestions === undefined || suggesters.has(suggestions));
+        const [given, single, several] = [
+            [comments].flat().filter((each) => each != null),
+            domOf(editor, this.host),
+            [editors].flat().map((each) => domOf(each, this.host)),
+        ];
+        const adapters = [
+            ...adaptersOf(single).filter(({ source }) => madeByEditors.has(source)),
+            ...several.flatMap(adaptersOf),
+        ];
+        const isValid =
+            given.every((each) => internalsOf.has(each)) && (suggestions === undefined || suggesters.has(suggestions));
         const all = isValid ? [...new Set([...given, suggestions, ...adapters.map(({ source }) => source)])] : [];
         const sources = all.filter((each): each is Comments => internalsOf.has(each!));
         this.#parts.begin();
-        this.#internal = sources.filter(({ internal }) => internalDocument && !internal)
-            .map((each) => this.#parts.keep(internalsOf.get(each)!.anchors, [internalDocument], () => new InternalSource(internalDocument, each, this.changed)));
+        this.#internal = sources
+            .filter(({ internal }) => internalDocument && !internal)
+            .map((each) =>
+                this.#parts.keep(
+                    internalsOf.get(each)!.anchors,
+                    [internalDocument],
+                    () => new InternalSource(internalDocument, each, this.changed),
+                ),
+            );
         this.sources = [...sources, ...this.#internal.flatMap((each) => each.comments ?? [])];
         this.suggestions = all.filter((each): each is Suggestions => suggesters.has(each!));
         this.editors = [...new Set([single, ...several])].filter((each) => each !== undefined);
-        this.#editors = new Map(this.editors.toReversed().flatMap((each) => adaptersOf(each).map(({ text }) => [text, each] as const)));
+        this.#editors = new Map(
+            this.editors.toReversed().flatMap((each) => adaptersOf(each).map(({ text }) => [text, each] as const)),
+        );
         this.forget();
         return isValid;
     }
 
     /** Whether the user may belong to the staff, but cannot write internal threads at present. */
     get lacksInternal(): boolean {
-        return this.#internal.some(({ state }) => state !== "settled") || this.sources.some(({ internal, canComment }) => internal && !canComment);
+        return (
+            this.#internal.some(({ state }) => state !== "settled") ||
+            this.sources.some(({ internal, canComment }) => internal && !canComment)
+        );
     }
 
     /** The key of the text that says why internal threads are not listed. */
     get internalProblem(): "internalClosed" | "internalUnavailable" | undefined {
-        return this.sources.some(isWithdrawn) ? "internalClosed" : this.#internal.some(({ state }) => state === "unavailable") ? "internalUnavailable" : undefined;
+        return this.sources.some(isWithdrawn)
+            ? "internalClosed"
+            : this.#internal.some(({ state }) => state === "unavailable")
+              ? "internalUnavailable"
+              : undefined;
     }
 
     /** Hides or shows the highlights of internal threads. */
@@ -111,7 +150,10 @@ export class Places {
 
     /** Whether an element is that of one of the editors, which may have been mounted since {@link read}. */
     isEditor(element: Element): boolean {
-        return this.editors.includes(element as HTMLElement) || [this.host.editor, this.host.editors].flat().some((each) => domOf(each, this.host) === element);
+        return (
+            this.editors.includes(element as HTMLElement) ||
+            [this.host.editor, this.host.editors].flat().some((each) => domOf(each, this.host) === element)
+        );
     }
 
     editorAround(node: Node | null | undefined): HTMLElement | undefined {
@@ -120,7 +162,7 @@ export class Places {
 
     get form(): Element | undefined {
         const { form } = this.host;
-        return typeof form === "function" ? formRoots.get(form) : form ?? undefined;
+        return typeof form === "function" ? formRoots.get(form) : (form ?? undefined);
     }
 
     /** The editors and the form. */
@@ -145,7 +187,11 @@ export class Places {
     /* A thread is internal unless the user decides otherwise. */
     #startingIn(text: object | undefined): Comments | undefined {
         const all = this.sources.filter((comments) => anchorsOf.get(comments)?.text === text);
-        return all.find(({ internal, canComment }) => internal && canComment) ?? all.find(({ internal }) => !internal) ?? all[0];
+        return (
+            all.find(({ internal, canComment }) => internal && canComment) ??
+            all.find(({ internal }) => !internal) ??
+            all[0]
+        );
     }
 
     /** Returns the selected words or picture of an editor. */
@@ -162,11 +208,16 @@ export class Places {
     }
 
     #findElements(): Map<unknown, Element> {
-        const [elements, sources] = [new Map<unknown, Element>(), this.sources.filter((each) => !anchorsOf.has(each) && each.threads().length > 0)];
+        const [elements, sources] = [
+            new Map<unknown, Element>(),
+            this.sources.filter((each) => !anchorsOf.has(each) && each.threads().length > 0),
+        ];
         // A control comes after its row, and so takes the threads of its field.
         for (const element of boundIn(this.form)) {
             const edited = editedBy.get(element)!;
-            const threads = sources.flatMap((comments) => (holdTarget(comments, edited, "") ? comments.threads(edited) : []));
+            const threads = sources.flatMap((comments) =>
+                holdTarget(comments, edited, "") ? comments.threads(edited) : [],
+            );
             [edited.text?.(), ...threads.map(({ id }) => id)].forEach((key) => key && elements.set(key, element));
         }
         return elements;
@@ -174,7 +225,9 @@ export class Places {
 
     /* A draft that an earlier page has left knows only its target. */
     #elementOfTarget({ comments, target }: Subject): Element | undefined {
-        return boundIn(this.form).findLast((each) => same(holdTarget(comments, editedBy.get(each)!, "")?.target, target));
+        return boundIn(this.form).findLast((each) =>
+            same(holdTarget(comments, editedBy.get(each)!, "")?.target, target),
+        );
     }
 
     #editorOf({ suggestions, comments }: Item): HTMLElement | undefined {
@@ -184,8 +237,12 @@ export class Places {
     /** Returns the editor, control or row of an item. */
     elementOf(item: Item): Element | undefined {
         const { comments, thread, subject } = item;
-        const element = this.#editorOf(item) ?? subject?.element ?? (subject?.target?.part && !this.host.target ? this.#elementOfTarget(subject)
-            : (this.#elements ??= this.#findElements()).get(anchorsOf.get(comments!)?.text ?? thread?.id));
+        const element =
+            this.#editorOf(item) ??
+            subject?.element ??
+            (subject?.target?.part && !this.host.target
+                ? this.#elementOfTarget(subject)
+                : (this.#elements ??= this.#findElements()).get(anchorsOf.get(comments!)?.text ?? thread?.id));
         return element?.isConnected ? element : undefined;
     }
 
@@ -201,7 +258,12 @@ export class Places {
         const place = this.placeOf(item);
         const from = place ? undefined : positionOf(item);
         const length = from !== undefined && anchorsOf.get(item.comments!)?.characters.length;
-        return length ? adaptersOf(this.#editorOf(item))[0]?.domRange({ from: Math.min(from, length), to: Math.min(from, length) }) : place;
+        return length
+            ? adaptersOf(this.#editorOf(item))[0]?.domRange({
+                  from: Math.min(from, length),
+                  to: Math.min(from, length),
+              })
+            : place;
     }
 
     /** Returns a test that fails for the items whose words are surely not between two heights in the window. It measures no words. */
@@ -210,7 +272,11 @@ export class Places {
         return (item) => {
             const blocks = ranges.get(this.#editorOf(item)!);
             const words = blocks && item.range();
-            return !blocks || (words?.from ?? positionOf(item) ?? 0) <= blocks.to && (words?.to ?? positionOf(item) ?? 0) >= blocks.from;
+            return (
+                !blocks ||
+                ((words?.from ?? positionOf(item) ?? 0) <= blocks.to &&
+                    (words?.to ?? positionOf(item) ?? 0) >= blocks.from)
+            );
         };
     }
 
@@ -236,12 +302,17 @@ export class Places {
     /** Returns the first item of a control or row. In a string, that at the caret counts. */
     itemAt(element: Element, items: readonly Item[]): Item | undefined {
         const { selectionStart, selectionEnd, name } = element as HTMLTextAreaElement;
-        const isOwn = (other: Element | undefined) => other === element || name && other && editedBy.get(other) === editedBy.get(element);
+        const isOwn = (other: Element | undefined) =>
+            other === element || (name && other && editedBy.get(other) === editedBy.get(element));
         const own = items.filter((item) => isOwn(this.elementOf(item)));
-        return own.find((item) => {
-            const range = item.range();
-            return range && range.from <= selectionEnd && selectionStart <= range.to;
-        }) ?? own.find(({ thread }) => thread?.target) ?? items.find((item) => rowOf(element) && this.elementOf(item) === rowOf(element));
+        return (
+            own.find((item) => {
+                const range = item.range();
+                return range && range.from <= selectionEnd && selectionStart <= range.to;
+            }) ??
+            own.find(({ thread }) => thread?.target) ??
+            items.find((item) => rowOf(element) && this.elementOf(item) === rowOf(element))
+        );
     }
 
     /**
@@ -255,14 +326,27 @@ export class Places {
         const { ofTargets } = this;
         const bound = boundIn(this.form);
         const control = bound.find((each) => each === visited) as HTMLTextAreaElement | undefined;
-        const target = (element: Element | undefined) => element && ofTargets && holdTarget(ofTargets, editedBy.get(element)!, labelOf(element, ofTargets, texts), element);
+        const target = (element: Element | undefined) =>
+            element &&
+            ofTargets &&
+            holdTarget(ofTargets, editedBy.get(element)!, labelOf(element, ofTargets, texts), element);
         const ofControl = this.#ofText(control && editedBy.get(control)!.text?.());
         const selected = this.selectionIn(editor);
         const words = selected && holdWords(selected.comments, selected.words);
-        const near = [ofControl && holdWords(ofControl, { from: control!.selectionStart, to: control!.selectionEnd }), target(control), target(rowOf(control))];
-        const others = bound.filter((each) => bound.length <= MAX_CHOICES || [undefined, each, rowOf(control)].includes(rowOf(each)));
+        const near = [
+            ofControl && holdWords(ofControl, { from: control!.selectionStart, to: control!.selectionEnd }),
+            target(control),
+            target(rowOf(control)),
+        ];
+        const others = bound.filter(
+            (each) => bound.length <= MAX_CHOICES || [undefined, each, rowOf(control)].includes(rowOf(each)),
+        );
         const known = new Set<string>();
-        return [...isChosen ? [...near, words] : [words, ...near], ofTargets && holdTarget(ofTargets, {}, ""), ...others.map(target)]
+        return [
+            ...(isChosen ? [...near, words] : [words, ...near]),
+            ofTargets && holdTarget(ofTargets, {}, ""),
+            ...others.map(target),
+        ]
             .filter((subject) => subject !== undefined)
             .filter((subject) => !subject.target || known.size < known.add(JSON.stringify(subject.target)).size);
     }

@@ -16,7 +16,12 @@ export interface ShownProposal extends Partial<Pick<Offer, "obstacle" | "apply">
 }
 
 /** @param changed is called when the result may differ */
-export function proposalOf(item: Item, places: Places, texts: Messages, changed: () => void): ShownProposal | undefined {
+export function proposalOf(
+    item: Item,
+    places: Places,
+    texts: Messages,
+    changed: () => void,
+): ShownProposal | undefined {
     const { thread, comments } = item;
     if (!thread?.proposal) {
         return undefined;
@@ -25,10 +30,21 @@ export function proposalOf(item: Item, places: Places, texts: Messages, changed:
     const control = comments!.internal ? undefined : places.elementOf(item);
     const edited = editedBy.get(control!);
     // A control also has the threads on the fields below its own.
-    const offer = edited && (internalsOf.get(comments!)!.anchors as Targets).resolve(edited).some((each) => same(each, thread.target))
-        ? edited.offer?.(thread.proposal, changed) : undefined;
+    const offer =
+        edited &&
+        (internalsOf.get(comments!)!.anchors as Targets).resolve(edited).some((each) => same(each, thread.target))
+            ? edited.offer?.(thread.proposal, changed)
+            : undefined;
     const { from, to } = offer ?? thread.proposal;
     const words = (value: unknown) =>
-        (typeof value === "boolean" ? value ? texts.valueYes : texts.valueNo : typeof value === "string" ? value : value === null ? "" : JSON.stringify(value));
+        typeof value === "boolean"
+            ? value
+                ? texts.valueYes
+                : texts.valueNo
+            : typeof value === "string"
+              ? value
+              : value === null
+                ? ""
+                : JSON.stringify(value);
     return { ...offer, from: words(from), to: words(to), label: offer && labelOf(control!, comments!, texts) };
 }

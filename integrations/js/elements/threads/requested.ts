@@ -10,14 +10,22 @@ import { containerOf } from "./subjects.js";
 
 /** Returns the thread or suggestion with an id. The thread of a decided suggestion stands for that. */
 export const itemWithId = (items: readonly Item[], id: string | undefined): Item | undefined =>
-    (id === undefined ? undefined : items.find((each) => hasId(each, id)) ?? items.find(({ key }) => key === prefixOf(id)));
+    id === undefined
+        ? undefined
+        : (items.find((each) => hasId(each, id)) ?? items.find(({ key }) => key === prefixOf(id)));
 
 /** Returns whether an id that no item has can no longer be on its way. */
 export function isGone(id: string, places: Places): boolean {
     const { sources, lacksInternal } = places;
     // Another element may list a thread on another text of the document.
-    return sources.length > 0 && !lacksInternal
-        && sources.every((each) => containerOf(each).connectionState === "connected" && !internalsOf.get(each)!.anchors.store.has(id));
+    return (
+        sources.length > 0 &&
+        !lacksInternal &&
+        sources.every(
+            (each) =>
+                containerOf(each).connectionState === "connected" && !internalsOf.get(each)!.anchors.store.has(id),
+        )
+    );
 }
 
 /** Returns the notice for an id that is gone. */

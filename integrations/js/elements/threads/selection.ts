@@ -89,7 +89,10 @@ export class ItemSelection {
             }
         }
         const requested = this.#requested;
-        if (requested?.isPlaced === false && items.some((item) => item.key === requested.key && this.#places.elementOf(item))) {
+        if (
+            requested?.isPlaced === false &&
+            items.some((item) => item.key === requested.key && this.#places.elementOf(item))
+        ) {
             requested.isPlaced = true;
             this.#actions.reveal();
         }

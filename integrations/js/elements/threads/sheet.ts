@@ -20,7 +20,12 @@ export class Sheet {
     readonly #bar: HTMLElement;
     #card: Card | undefined;
 
-    constructor(private readonly list: HTMLElement, private readonly toolbar: Toolbar, step: (by: number) => void, close: () => void) {
+    constructor(
+        private readonly list: HTMLElement,
+        private readonly toolbar: Toolbar,
+        step: (by: number) => void,
+        close: () => void,
+    ) {
         this.#stepper = new Stepper(step);
         this.#close = iconButton(CLOSE, "", close);
         this.#bar = h("div", "sheet-bar", {}, this.#stepper.element, this.#close);
@@ -53,7 +58,10 @@ export class Sheet {
             this.#stepper.show(position, texts);
             setAttributes(this.#close, { "aria-label": texts.closeThread, "title": texts.closeThread });
             const { top, bottom } = windowExtent();
-            Object.assign(card.element.style, { top: `${bottom}px`, maxHeight: `${Math.max((bottom - top) / 2, Math.min(MAX_HEIGHT, bottom - top - MIN_ROOM))}px` });
+            Object.assign(card.element.style, {
+                top: `${bottom}px`,
+                maxHeight: `${Math.max((bottom - top) / 2, Math.min(MAX_HEIGHT, bottom - top - MIN_ROOM))}px`,
+            });
             // The last words of the page need room to scroll above the sheet.
             this.list.style.paddingBottom = `${card.element.offsetHeight + innerHeight - bottom + top}px`;
         }
@@ -65,7 +73,11 @@ export class Sheet {
         const [words, { top, bottom }] = [extentOf(place), windowExtent()];
         const header = parseFloat(getComputedStyle(this.toolbar.element).top) || 0;
         if (words && this.#card) {
-            scrollInto(place!, { top: Math.max(top, header) + PADDING, bottom: bottom - this.#card.element.offsetHeight - PADDING }, words.bottom - words.top);
+            scrollInto(
+                place!,
+                { top: Math.max(top, header) + PADDING, bottom: bottom - this.#card.element.offsetHeight - PADDING },
+                words.bottom - words.top,
+            );
         }
         this.#card?.element.querySelector(".thalweg-composer:focus-within")?.scrollIntoView({ block: "nearest" });
     }

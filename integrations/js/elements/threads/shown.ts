@@ -21,7 +21,9 @@ export function reportCards(list: BaseElement, cards: readonly Card[] | undefine
 }
 
 /** Returns the id of the thread or suggestion to which a notification has led. A fragment would not survive a login. */
-export const threadIn = (address: string): string | undefined => new URL(address).searchParams.get("thalweg-thread") || undefined;
+export const threadIn = (address: string): string | undefined =>
+    new URL(address).searchParams.get("thalweg-thread") || undefined;
 
 /** Returns whether a notification has led to this id, and is about an internal note. */
-export const isInternalInAddress = (id: string): boolean => id === threadIn(location.href) && new URLSearchParams(location.search).has("thalweg-internal");
+export const isInternalInAddress = (id: string): boolean =>
+    id === threadIn(location.href) && new URLSearchParams(location.search).has("thalweg-internal");

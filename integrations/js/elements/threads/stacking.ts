@@ -50,13 +50,19 @@ interface Stretch {
 }
 
 /** Returns where the room after some cards begins, which is not before `least`. */
-export const endOf = (slots: readonly Slot<unknown>[], least: number): number => Math.max(least, ...slots.map(({ top, height }) => top + height + GAP));
+export const endOf = (slots: readonly Slot<unknown>[], least: number): number =>
+    Math.max(least, ...slots.map(({ top, height }) => top + height + GAP));
 
 /* Returns the room that some cards need at least. */
 const roomFor = (boxes: readonly Box[]): number => boxes.reduce((sum, { least }) => sum + least + GAP, 0);
 
 /* Each card is as near to its words as those above it permit, and moves up only to end before `bottom`. */
-function pack<Of extends Box>(boxes: readonly Of[], heights: readonly number[], top: number, bottom: number): Slot<Of>[] {
+function pack<Of extends Box>(
+    boxes: readonly Of[],
+    heights: readonly number[],
+    top: number,
+    bottom: number,
+): Slot<Of>[] {
     const slots = boxes.map((box, i) => {
         const slot = { box, top: Math.max(top, box.wanted), height: heights[i]! };
         top = slot.top + slot.height + GAP;
@@ -75,36 +81,71 @@ function pack<Of extends Box>(boxes: readonly Of[], heights: readonly number[], 
  * @param reach how far from its words a card may be before cards fold
  */
 function stack<Of extends Box>(boxes: readonly Of[], top: number, bottom: number, reach: number): Slot<Of>[] {
-    const isAlone = ({ wanted, height }: Box, i: number) => wanted + height + GAP <= (boxes[i + 1]?.wanted ?? bottom)
-        && wanted >= (boxes[i - 1] ? boxes[i - 1]!.wanted + boxes[i - 1]!.least : top);
-    const attempts = [() => true, isAlone, () => false]
-        .map((isOpen) => pack(boxes, boxes.map((box, i) => (isOpen(box, i) ? box.height : box.least)), top, bottom));
-    return attempts.find((slots) => slots.every((slot) => slot.top > top - 1 && Math.abs(slot.top - slot.box.wanted) <= reach)) ?? attempts[2]!;
+    const isAlone = ({ wanted, height }: Box, i: number) =>
+        wanted + height + GAP <= (boxes[i + 1]?.wanted ?? bottom) &&
+        wanted >= (boxes[i - 1] ? boxes[i - 1]!.wanted + boxes[i - 1]!.least : top);
+    const attempts = [() => true, isAlone, () => false].map((isOpen) =>
+        pack(
+            boxes,
+            boxes.map((box, i) => (isOpen(box, i) ? box.height : box.least)),
+            top,
+            bottom,
+        ),
+    );
+    return (
+        attempts.find((slots) =>
+            slots.every((slot) => slot.top > top - 1 && Math.abs(slot.top - slot.box.wanted) <= reach),
+        ) ?? attempts[2]!
+    );
 }
 
 /* Places the first cards that fit, or above the selected card the last ones. */
-function fill<Of extends Box>(boxes: readonly Of[], { top, bottom, isVisible }: Stretch, isAbove: boolean, frame: Frame): Placed<Of>[] {
+function fill<Of extends Box>(
+    boxes: readonly Of[],
+    { top, bottom, isVisible }: Stretch,
+    isAbove: boolean,
+    frame: Frame,
+): Placed<Of>[] {
     const kept = [...boxes];
     let [nearest, room] = [undefined as Of | undefined, 0];
     while (kept.length > 0 && roomFor(kept) + room > bottom - top + 1) {
         nearest = isAbove ? kept.shift() : kept.pop();
         room = isVisible ? frame.folded + GAP : 0;
     }
-    const slots = stack(kept, isAbove ? top + room : top, isAbove ? bottom : bottom - room, (frame.bottom - frame.top) / 2);
+    const slots = stack(
+        kept,
+        isAbove ? top + room : top,
+        isAbove ? bottom : bottom - room,
+        (frame.bottom - frame.top) / 2,
+    );
     const at = isAbove ? (slots[0]?.top ?? bottom) - room : endOf(slots, top);
-    return room > 0 ? [...slots, { box: nearest!, top: at, height: frame.folded, count: boxes.length - kept.length, isAbove }] : slots;
+    return room > 0
+        ? [...slots, { box: nearest!, top: at, height: frame.folded, count: boxes.length - kept.length, isAbove }]
+        : slots;
 }
 
 /* The selected card is level with its words, and the others make room. */
-function fillAround<Of extends Box>(boxes: readonly Of[], selected: Of | undefined, stretch: Stretch, frame: Frame): Placed<Of>[] {
+function fillAround<Of extends Box>(
+    boxes: readonly Of[],
+    selected: Of | undefined,
+    stretch: Stretch,
+    frame: Frame,
+): Placed<Of>[] {
     const index = boxes.indexOf(selected!);
     if (!selected || index < 0) {
         return fill(boxes, stretch, false, frame);
     }
     const above = Math.min(index, stretch.top <= frame.origin + 1 ? MAX_ABOVE : 1) * (frame.folded + GAP);
-    const slot = { box: selected, top: stretch.isVisible ? Math.max(selected.wanted, stretch.top + above) : selected.wanted, height: selected.height };
-    return [...fill(boxes.slice(0, index), { ...stretch, bottom: slot.top }, true, frame), slot,
-        ...fill(boxes.slice(index + 1), { ...stretch, top: endOf([slot], stretch.top) }, false, frame)];
+    const slot = {
+        box: selected,
+        top: stretch.isVisible ? Math.max(selected.wanted, stretch.top + above) : selected.wanted,
+        height: selected.height,
+    };
+    return [
+        ...fill(boxes.slice(0, index), { ...stretch, bottom: slot.top }, true, frame),
+        slot,
+        ...fill(boxes.slice(index + 1), { ...stretch, top: endOf([slot], stretch.top) }, false, frame),
+    ];
 }
 
 /**
@@ -118,6 +159,21 @@ export function arrange<Of extends Box>(boxes: readonly Of[], selected: Of | und
     const before = boxes.filter(({ wanted }) => wanted < top);
     const after = boxes.filter(({ wanted }) => wanted >= top && wanted + GAP >= bottom);
     const placed = fillAround(before, selected, { top: Math.max(origin, top - size), bottom: top }, frame);
-    placed.push(...fillAround(boxes.slice(before.length, boxes.length - after.length), selected, { top: endOf(placed, start), bottom, isVisible: true }, frame));
-    return [...placed, ...fillAround(after, selected, { top: endOf(placed, Math.max(origin, bottom)), bottom: bottom + size * 2 }, frame)];
+    placed.push(
+        ...fillAround(
+            boxes.slice(before.length, boxes.length - after.length),
+            selected,
+            { top: endOf(placed, start), bottom, isVisible: true },
+            frame,
+        ),
+    );
+    return [
+        ...placed,
+        ...fillAround(
+            after,
+            selected,
+            { top: endOf(placed, Math.max(origin, bottom)), bottom: bottom + size * 2 },
+            frame,
+        ),
+    ];
 }

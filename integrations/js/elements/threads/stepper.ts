@@ -15,9 +15,14 @@ export class Stepper {
     constructor(private readonly step: (by: number) => void) {}
 
     show([index, count]: Position, texts: Messages): HTMLElement {
-        [texts.previousThread, texts.nextThread].forEach((label, i) => setAttributes(this.#buttons[i]!, {
-            "aria-label": label, "title": `${label} (${texts.controlKey}+Alt+${"KJ"[i]})`, "aria-keyshortcuts": `Control+Alt+${"KJ"[i]}`, "disabled": count === 0,
-        }));
+        [texts.previousThread, texts.nextThread].forEach((label, i) =>
+            setAttributes(this.#buttons[i]!, {
+                "aria-label": label,
+                "title": `${label} (${texts.controlKey}+Alt+${"KJ"[i]})`,
+                "aria-keyshortcuts": `Control+Alt+${"KJ"[i]}`,
+                "disabled": count === 0,
+            }),
+        );
         setText(this.#position, index < 0 ? "" : texts.threadPosition(index + 1, count));
         return this.element;
     }

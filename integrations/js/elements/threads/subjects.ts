@@ -35,7 +35,12 @@ export function identityOf(comments: Comments): string {
 /** Returns the subjects on which the user can comment for one audience. */
 export function forAudience(subjects: readonly Subject[], internal: boolean, sources: readonly Comments[]): Subject[] {
     return subjects.flatMap((subject) => {
-        const comments = sources.find((each) => each.internal === internal && each.canComment && anchorsOf.get(each)?.text === anchorsOf.get(subject.comments)?.text);
+        const comments = sources.find(
+            (each) =>
+                each.internal === internal &&
+                each.canComment &&
+                anchorsOf.get(each)?.text === anchorsOf.get(subject.comments)?.text,
+        );
         return comments ? { ...subject, comments } : [];
     });
 }
@@ -49,28 +54,42 @@ export function holdWords(comments: Comments, range: TextRange | undefined): Sub
     }
     const text = string.collaborative();
     const [start, end] = [text.cursor(words.from, "after"), text.cursor(words.to, "before")];
-    return { comments, from: words.from, quote: characters.slice(words.from, words.to), around: surroundingsAt(characters, words), range() {
-        const [from, to] = containerOf(comments).disposed ? [] : [text.position(start), text.position(end)];
-        const now = from === undefined || to === undefined ? undefined : characters.trim({ from, to });
-        return now && now.from < now.to ? now : undefined;
-    } };
+    return {
+        comments,
+        from: words.from,
+        quote: characters.slice(words.from, words.to),
+        around: surroundingsAt(characters, words),
+        range() {
+            const [from, to] = containerOf(comments).disposed ? [] : [text.position(start), text.position(end)];
+            const now = from === undefined || to === undefined ? undefined : characters.trim({ from, to });
+            return now && now.from < now.to ? now : undefined;
+        },
+    };
 }
 
 /** Returns undefined for a target that cannot have threads, such as a row without an identifier. */
 export function holdTarget(comments: Comments, target: Target, label: string, element?: Element): Subject | undefined {
     const { anchors } = internalsOf.get(comments)!;
     try {
-        return "resolve" in anchors ? { comments, target: anchors.resolve(target)[0], quote: shortened(label, MAX_QUOTE), element } : undefined;
+        return "resolve" in anchors
+            ? { comments, target: anchors.resolve(target)[0], quote: shortened(label, MAX_QUOTE), element }
+            : undefined;
     } catch {
         return undefined;
     }
 }
 
 /** Holds the occurrence of some words whose surroundings agree best, and of these the nearest. */
-export function findWords(comments: Comments, { quote, from = 0, around }: Pick<Subject, "quote" | "from" | "around">): Subject | undefined {
+export function findWords(
+    comments: Comments,
+    { quote, from = 0, around }: Pick<Subject, "quote" | "from" | "around">,
+): Subject | undefined {
     const characters = anchorsOf.get(comments)?.characters;
-    const [best] = characters?.occurrences(quote).map((range) => ({ range, ...compare(characters, range, around), distance: Math.abs(range.from - from) }))
-        .sort((one, other) => other.sides - one.sides || one.distance - other.distance) ?? [];
+    const [best] =
+        characters
+            ?.occurrences(quote)
+            .map((range) => ({ range, ...compare(characters, range, around), distance: Math.abs(range.from - from) }))
+            .sort((one, other) => other.sides - one.sides || one.distance - other.distance) ?? [];
     return best && holdWords(comments, best.range);
 }
 

@@ -36,7 +36,10 @@ export function mentionPicker(users: FindUsers, { avatarOf }: CommonProperties =
                 const { dom } = typed.editor.view;
                 latest = typed;
                 picker ??= new Picker(dom, {
-                    users, avatarOf, rect: () => latest.clientRect?.(), pick: ({ id, name }) => latest.command({ id, label: name, key: randomId() }),
+                    users,
+                    avatarOf,
+                    rect: () => latest.clientRect?.(),
+                    pick: ({ id, name }) => latest.command({ id, label: name, key: randomId() }),
                 });
                 // Another user can type an at sign before the caret of an idle editor.
                 if (dom.matches(":focus")) {

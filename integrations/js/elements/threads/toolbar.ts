@@ -49,8 +49,16 @@ export class Toolbar {
     readonly slot = h("div", "feedback", {}, this.feedback);
     readonly filter = new Filter((change) => this.actions.relist(change));
     showsResolved = false;
-    readonly #tabs = [false, true].map((resolved) => button("", () =>
-        (isDocked(this.element) && resolved === this.showsResolved ? this.actions.step(1) : this.actions.act(() => (this.showsResolved = resolved))), "quiet"));
+    readonly #tabs = [false, true].map((resolved) =>
+        button(
+            "",
+            () =>
+                isDocked(this.element) && resolved === this.showsResolved
+                    ? this.actions.step(1)
+                    : this.actions.act(() => (this.showsResolved = resolved)),
+            "quiet",
+        ),
+    );
     readonly #tabBar = h("div", "filter", {}, ...this.#tabs);
     readonly #start = button(icon(ADD), () => this.actions.start(), "primary");
     readonly #stepper = new Stepper((by) => this.actions.step(by));
@@ -71,13 +79,35 @@ export class Toolbar {
         this.#start.setAttribute("aria-keyshortcuts", "Control+Alt+M Meta+Alt+M");
         // A read-only editor would lose its selection with the focus.
         this.#start.addEventListener("mousedown", (event) => event.preventDefault());
-        this.#suggesting.addEventListener("change", () => actions.act(() => this.#suggestable.forEach((each) => chooseSuggesting(each, this.#suggesting.checked))));
+        this.#suggesting.addEventListener("change", () =>
+            actions.act(() => this.#suggestable.forEach((each) => chooseSuggesting(each, this.#suggesting.checked))),
+        );
     }
 
-    show({ items, matching, position, hasComments, hasInternal, hasTarget, canStart, hasEditor, hasForm, suggestions, notice, warning, decided }: State, texts: Messages): HTMLElement {
+    show(
+        {
+            items,
+            matching,
+            position,
+            hasComments,
+            hasInternal,
+            hasTarget,
+            canStart,
+            hasEditor,
+            hasForm,
+            suggestions,
+            notice,
+            warning,
+            decided,
+        }: State,
+        texts: Messages,
+    ): HTMLElement {
         const { filter, showsResolved } = this;
         const resolved = matching.filter((item) => item.resolved).length;
-        [[texts.openThreads, matching.length - resolved], [texts.resolvedThreads, resolved]].forEach(([label, count], i) => {
+        [
+            [texts.openThreads, matching.length - resolved],
+            [texts.resolvedThreads, resolved],
+        ].forEach(([label, count], i) => {
             setText(this.#tabs[i]!, `${label} ${count || ""}`.trim());
             setAttributes(this.#tabs[i]!, { "aria-pressed": String(showsResolved === (i === 1)) });
         });
@@ -86,9 +116,12 @@ export class Toolbar {
             this.#suggestable.forEach(restoreSuggesting);
         }
         const editable = suggestions.filter(({ canEdit }) => canEdit);
-        const { length } = this.#decidable = matching.filter((item) => editable.includes(item.suggestions!));
-        const isReview = filter.size > 0 || !hasTarget && items.length > 0;
-        this.#review.classList.toggle("thalweg-short", filter.size === 0 && !filter.isOpen && !hasInternal && items.length < MIN_REVIEW);
+        const { length } = (this.#decidable = matching.filter((item) => editable.includes(item.suggestions!)));
+        const isReview = filter.size > 0 || (!hasTarget && items.length > 0);
+        this.#review.classList.toggle(
+            "thalweg-short",
+            filter.size === 0 && !filter.isOpen && !hasInternal && items.length < MIN_REVIEW,
+        );
         filter.show(items, hasComments && suggestions.length > 0, hasInternal, texts);
         this.#stepper.show(position, texts);
         setText(this.#start.lastElementChild!, texts.addComment);
@@ -98,11 +131,19 @@ export class Toolbar {
         setText(this.#notice, notice);
         setText(this.#warning, warning ?? "");
         setChildren(this.feedback, [decided, notice !== "" && this.#notice]);
-        Object.assign(this.#suggesting, { checked: this.#suggestable.every((each) => each.suggesting), disabled: editable.length === 0 });
+        Object.assign(this.#suggesting, {
+            checked: this.#suggestable.every((each) => each.suggesting),
+            disabled: editable.length === 0,
+        });
         setChildren(this.element, [
-            (hasTarget ? resolved > 0 || showsResolved : hasComments) && this.#tabBar, canStart && this.#start,
-            isReview && this.#review, hasEditor && this.#suggestable.length > 0 && this.#mode, isReview && filter.isOpen && filter.panel,
-            !showsResolved && length > (filter.size > 0 ? 0 : 1) && this.#decisions, warning !== undefined && this.#warning, this.feedback.hasChildNodes() && this.slot,
+            (hasTarget ? resolved > 0 || showsResolved : hasComments) && this.#tabBar,
+            canStart && this.#start,
+            isReview && this.#review,
+            hasEditor && this.#suggestable.length > 0 && this.#mode,
+            isReview && filter.isOpen && filter.panel,
+            !showsResolved && length > (filter.size > 0 ? 0 : 1) && this.#decisions,
+            warning !== undefined && this.#warning,
+            this.feedback.hasChildNodes() && this.slot,
         ]);
         return this.element;
     }

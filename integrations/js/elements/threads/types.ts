@@ -11,7 +11,11 @@ import type { CommonProperties, Person } from "../types.js";
  * The picker shows the first eight users. The arrows choose one, Enter or Tab inserts the name, and Escape closes the picker. A name
  * that is typed in full also counts, unless several of the found users have it.
  */
-export type FindUsers = (query: string, signal: AbortSignal, thread?: { readonly internal: boolean }) => readonly Person[] | Promise<readonly Person[]>;
+export type FindUsers = (
+    query: string,
+    signal: AbortSignal,
+    thread?: { readonly internal: boolean },
+) => readonly Person[] | Promise<readonly Person[]>;
 
 /**
  * The properties of `thalweg-threads`. From four items on, its toolbar has a filter, and buttons for the previous and the next item.
@@ -62,7 +66,10 @@ export interface ThreadsProperties extends CommonProperties {
      * internal threads then leave the page, and an unsent note stays internal: it can only be copied or cancelled. While the user cannot write
      * to the internal document, a new thread is sent only after they have chosen "Everyone".
      */
-    internalDocument?: Pick<InternalDocument, "comments"> | PromiseLike<Pick<InternalDocument, "comments"> | undefined> | undefined;
+    internalDocument?:
+        | Pick<InternalDocument, "comments">
+        | PromiseLike<Pick<InternalDocument, "comments"> | undefined>
+        | undefined;
     /**
      * The suggestions of a text. Users can discuss them if `comments` includes the same text. Accepting a change inside another user's
      * suggestion also accepts that one. Its card says so, and also offers to accept only the inner change. If a decision joins the digits
@@ -111,7 +118,7 @@ export interface ThreadsProperties extends CommonProperties {
      * Limits the element to the threads of one field or row, or with `{}` of the document, and starts new threads there. `quote` is
      * their label. If this property changes, an unsent comment stays in the list with its original target.
      */
-    target?: Target & { readonly quote?: string | undefined } | undefined;
+    target?: (Target & { readonly quote?: string | undefined }) | undefined;
     /** By default, the picker offers the connected users, and those who wrote or were mentioned in the comments. */
     users?: FindUsers | undefined;
     /** Whether to offer deleting the comments of other users. The rule must permit that, too. Also an attribute. */

@@ -30,7 +30,9 @@ export function extentOf(place: Place | undefined): Extent | undefined {
 export function windowExtent(): Extent {
     const visible = globalThis.visualViewport;
     // Zooming with two fingers must not rearrange what it enlarges.
-    return visible && visible.scale < 1.01 ? { top: visible.offsetTop, bottom: visible.offsetTop + visible.height } : { top: 0, bottom: innerHeight };
+    return visible && visible.scale < 1.01
+        ? { top: visible.offsetTop, bottom: visible.offsetTop + visible.height }
+        : { top: 0, bottom: innerHeight };
 }
 
 /* Returns an element and those around it, as far as they have a scroll bar of their own. The innermost is first. */
@@ -41,8 +43,11 @@ function scrollersOf(element: Element | null | undefined): Element[] {
     const outer = scrollersOf(element.parentElement ?? (element.parentNode as ShadowRoot | null)?.host);
     // The window takes over the overflow of the body, unless the root has its own.
     const scrolls = (each: Element) => /auto|scroll|hidden/.test(getComputedStyle(each).overflowY);
-    return element.scrollHeight > element.clientHeight && scrolls(element) && (element !== document.body || scrolls(document.documentElement))
-        ? [element, ...outer] : outer;
+    return element.scrollHeight > element.clientHeight &&
+        scrolls(element) &&
+        (element !== document.body || scrolls(document.documentElement))
+        ? [element, ...outer]
+        : outer;
 }
 
 /** Returns the part of the window in which the contents of an element can be seen. */
@@ -59,12 +64,20 @@ export function viewOf(element: Element): Extent {
 export function scrollInto(place: Place, { top, bottom }: Extent, needed: number): void {
     const distance = (first: number, end: number) => {
         const [at, last] = [extentOf(place)?.top ?? first, Math.max(first, end - needed)];
-        return at - (at < first - needed || at > end ? Math.min(last, first + (end - first) / 4) : Math.max(first, Math.min(at, last)));
+        return (
+            at -
+            (at < first - needed || at > end
+                ? Math.min(last, first + (end - first) / 4)
+                : Math.max(first, Math.min(at, last)))
+        );
     };
     for (const scroller of scrollersOf(elementAt(place))) {
         const box = scroller.getBoundingClientRect();
         const [first, end] = [Math.max(top, box.top), Math.min(bottom, box.bottom)];
-        scroller.scrollBy({ top: end > first ? distance(first, end) : distance(box.top, box.bottom), behavior: "instant" });
+        scroller.scrollBy({
+            top: end > first ? distance(first, end) : distance(box.top, box.bottom),
+            behavior: "instant",
+        });
     }
     scrollBy({ top: distance(top, bottom), behavior: "instant" });
 }

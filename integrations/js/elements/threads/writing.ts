@@ -19,7 +19,9 @@ type Host = Pick<ThreadsProperties, "target">;
 export function allowedChoices(choices: readonly Subject[], sources: readonly Comments[]): readonly Subject[] {
     const possible = choices.filter(({ comments }) => comments.canComment);
     // Choosing another subject must not change who sees the thread.
-    return sources.some(({ internal }) => internal) && possible[0] ? forAudience(possible, possible[0].comments.internal, sources) : possible;
+    return sources.some(({ internal }) => internal) && possible[0]
+        ? forAudience(possible, possible[0].comments.internal, sources)
+        : possible;
 }
 
 export class Writing {
@@ -32,7 +34,13 @@ export class Writing {
     #listed = new Set<string>();
 
     /** @param focus gives the focus to the box of a draft after the next update */
-    constructor(element: Host, places: Places, drafts: Drafts, selection: ItemSelection, focus: (draft: Draft) => void) {
+    constructor(
+        element: Host,
+        places: Places,
+        drafts: Drafts,
+        selection: ItemSelection,
+        focus: (draft: Draft) => void,
+    ) {
         this.#element = element;
         this.#places = places;
         this.#drafts = drafts;
@@ -65,7 +73,13 @@ export class Writing {
         const drafts = this.#drafts.all;
         for (const draft of drafts.filter((each) => each.isFollowUp && !hasWords(each))) {
             const { key, subject } = draft;
-            if (key !== this.#selection.key || !items.has(key) || items.get(key)!.resolved || !subject.comments.canComment || drafts.some((each) => each !== draft && each.key === key)) {
+            if (
+                key !== this.#selection.key ||
+                !items.has(key) ||
+                items.get(key)!.resolved ||
+                !subject.comments.canComment ||
+                drafts.some((each) => each !== draft && each.key === key)
+            ) {
                 this.#drafts.end(draft);
             }
         }
@@ -78,11 +92,20 @@ export class Writing {
     /* A target always has a draft. One with words stays with its target when the property changes. */
     #offerTarget(): void {
         const [{ target }, comments] = [this.#element, this.#places.ofTargets];
-        const subject = target && comments?.canComment ? holdTarget(comments, target, target.quote ?? target.field ?? "") : undefined;
+        const subject =
+            target && comments?.canComment
+                ? holdTarget(comments, target, target.quote ?? target.field ?? "")
+                : undefined;
         const isOffered = ({ choices, subject: its }: Draft) => choices && same(its.target, subject?.target);
-        const isOutdated = (draft: Draft) => !hasWords(draft) && !this.#listed.has(draft.key)
-            && !(isOffered(draft) && draft.subject.quote === subject?.quote && (draft.hasAudience || draft.subject.comments === comments)
-                && !this.#drafts.all.some((other) => isOffered(other) && hasWords(other)));
+        const isOutdated = (draft: Draft) =>
+            !hasWords(draft) &&
+            !this.#listed.has(draft.key) &&
+            !(
+                isOffered(draft) &&
+                draft.subject.quote === subject?.quote &&
+                (draft.hasAudience || draft.subject.comments === comments) &&
+                !this.#drafts.all.some((other) => isOffered(other) && hasWords(other))
+            );
         if (target) {
             this.#drafts.all.filter(isOutdated).forEach((draft) => this.#drafts.end(draft));
         }
@@ -94,9 +117,16 @@ export class Writing {
     /** Opens the box for a new thread. A draft whose words were deleted moves to the new subject. */
     start(choices: readonly Subject[]): void {
         this.dropEmpty();
-        const lost = this.#drafts.all.find(({ key, subject }) => !subject.target && !subject.range?.() && (choices[0]!.comments.internal || !subject.comments.internal)
-            && !this.#listed.has(key));
-        const draft = lost ? Object.assign(lost, { subject: choices[0], choices, error: undefined }) : this.#newThread(choices);
+        const lost = this.#drafts.all.find(
+            ({ key, subject }) =>
+                !subject.target &&
+                !subject.range?.() &&
+                (choices[0]!.comments.internal || !subject.comments.internal) &&
+                !this.#listed.has(key),
+        );
+        const draft = lost
+            ? Object.assign(lost, { subject: choices[0], choices, error: undefined })
+            : this.#newThread(choices);
         this.#selection.select(undefined, draft.key);
         this.#focus(draft);
     }
@@ -104,17 +134,31 @@ export class Writing {
     /** Opens the box for a reply, or for editing a comment. */
     write(item: Item, comment: Comment | undefined, isFollowUp = false): void {
         // A reply that the user has begun keeps its words and its audience.
-        const begun = !comment && this.#drafts.all.find(({ key, commentId }) => key === item.key && commentId === undefined);
+        const begun =
+            !comment && this.#drafts.all.find(({ key, commentId }) => key === item.key && commentId === undefined);
         this.#selection.select(item);
         if (begun) {
             this.#focus(Object.assign(begun, { isFollowUp: false }));
             return;
         }
         const [comments, quote, target] = [item.comments!, item.thread?.quote ?? "", item.thread?.target];
-        const range = item.suggestion ? wordsOfThread(anchorsOf.get(comments)!.characters, item.range()!) : item.range();
-        const subject = target ? { comments, quote, target, element: this.#places.elementOf(item) } : holdWords(comments, range) ?? { comments, quote };
+        const range = item.suggestion
+            ? wordsOfThread(anchorsOf.get(comments)!.characters, item.range()!)
+            : item.range();
+        const subject = target
+            ? { comments, quote, target, element: this.#places.elementOf(item) }
+            : (holdWords(comments, range) ?? { comments, quote });
         this.dropEmpty();
-        this.#focus(this.#drafts.add({ key: item.key, subject, isFollowUp, commentId: comment?.id, body: comment?.body ?? "", mentions: comment?.mentions ?? [] }));
+        this.#focus(
+            this.#drafts.add({
+                key: item.key,
+                subject,
+                isFollowUp,
+                commentId: comment?.id,
+                body: comment?.body ?? "",
+                mentions: comment?.mentions ?? [],
+            }),
+        );
     }
 
     send(item: Item, draft: Draft): void {
@@ -124,7 +168,9 @@ export class Writing {
         }
         // A user who expects Enter to begin a line goes on typing, so the focus stays in a box.
         const { sources, suggestions } = this.#places;
-        const sent = [...itemsOf(sources, this.#element.target ? [] : suggestions, undefined).values()].find((each) => hasId(each, id))!;
+        const sent = [...itemsOf(sources, this.#element.target ? [] : suggestions, undefined).values()].find((each) =>
+            hasId(each, id),
+        )!;
         if (this.#element.target && draft.choices) {
             this.#selection.select(sent);
             this.#offerTarget();

@@ -21,7 +21,8 @@ export const isUnnoticed = (time: number | undefined): boolean =>
     time !== undefined && time > looked && performance.now() - Math.max(time, latestKey) < PAUSE_MILLIS;
 
 /** Whether a key, such as Tab, has given the focus to an element. */
-export const isReachedByKey = (element: Element | undefined): boolean => element !== undefined && reached?.deref() === element;
+export const isReachedByKey = (element: Element | undefined): boolean =>
+    element !== undefined && reached?.deref() === element;
 
 /** Follows the user until the returned function is called. */
 export function watchAttention(): Unsubscribe {

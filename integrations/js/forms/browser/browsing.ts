@@ -20,7 +20,8 @@ export function watchBrowsing(): Unsubscribe {
 }
 
 /** @param begun whether earlier keys have changed the value. Only then is a space part of an option's name */
-export const isBrowsing = (begun: boolean): boolean => /^(Arrow|Page|Home|End|\S$)/u.test(pressed) || begun && pressed === " ";
+export const isBrowsing = (begun: boolean): boolean =>
+    /^(Arrow|Page|Home|End|\S$)/u.test(pressed) || (begun && pressed === " ");
 
 /** Whether a key is moving the focus to the next button of a radio group. */
 export const isBrowsingTo = (next: Element): boolean => isBrowsing(false) && next.matches(RADIO);

@@ -20,11 +20,14 @@ function snapshotOf(control: Element): Element {
 function knownIn(page: Document): Known {
     if (!(KEY in page)) {
         // htmx restores HTML also after a reload. Nothing has watched these controls, but they have only the values of that HTML.
-        const known: Known = new WeakMap(Array.from(page.querySelectorAll(`[${SHOWN}]`), (control) => [control, undefined]));
+        const known: Known = new WeakMap(
+            Array.from(page.querySelectorAll(`[${SHOWN}]`), (control) => [control, undefined]),
+        );
         const record = (event: Event) => {
             const target = event.composedPath()[0] as Element;
             if (!known.has(target)) {
-                (target.getRootNode?.() as ParentNode | undefined)?.querySelectorAll(`[${SHOWN}]`)
+                (target.getRootNode?.() as ParentNode | undefined)
+                    ?.querySelectorAll(`[${SHOWN}]`)
                     .forEach((control) => known.has(control) || known.set(control, snapshotOf(control)));
             }
         };
@@ -45,5 +48,7 @@ export function markOriginal(control: Element): void {
 /** Returns a control as it was restored, or undefined unless it is a copy that has never been bound. */
 export function asRestored<E extends Element>(control: E): E | undefined {
     const known = knownIn(control.ownerDocument);
-    return (known.has(control) ? known.get(control) : control.hasAttribute(SHOWN) ? snapshotOf(control) : undefined) as E | undefined;
+    return (known.has(control) ? known.get(control) : control.hasAttribute(SHOWN) ? snapshotOf(control) : undefined) as
+        | E
+        | undefined;
 }

@@ -19,8 +19,10 @@ export const actionCount = (): number => actions;
 function record(event: Event): void {
     const { type, key, repeat, isTrusted } = event as KeyboardEvent;
     if (isTrusted && !repeat) {
-        const dismisses = type === "keydown"
-            ? key === "Escape" : type !== "input" && !(event.composedPath()[0] as Partial<Element>).closest?.(EDITING);
+        const dismisses =
+            type === "keydown"
+                ? key === "Escape"
+                : type !== "input" && !(event.composedPath()[0] as Partial<Element>).closest?.(EDITING);
         dismissedAt = dismisses ? location.href : undefined;
         actions++;
     }
@@ -29,7 +31,9 @@ function record(event: Event): void {
 /** Follows the user from now on, because a dialog can outlast its bindings. The listener runs before the page handles an action. */
 export function watchActions(listener: () => void): void {
     // Adding a listener again has no effect.
-    ACTIONS.forEach((type) => [record, listener].forEach((each) => globalThis.document?.defaultView?.addEventListener(type, each, true)));
+    ACTIONS.forEach((type) =>
+        [record, listener].forEach((each) => globalThis.document?.defaultView?.addEventListener(type, each, true)),
+    );
 }
 
 /** Call it if the user's last action must not discard values, for example because it has changed one. */
@@ -50,18 +54,26 @@ export const isShown = (element: Element): boolean => element.getClientRects().l
 /** Whether the user has dismissed a dialog, and it is gone. */
 export function isDismissed(dialog: Element): boolean {
     // Bootstrap hides one modal to show another.
-    const isOnlyHidden = dialog.isConnected && dialog.localName !== "dialog" && dialog.querySelector(SAVE_BUTTON) !== null;
+    const isOnlyHidden =
+        dialog.isConnected && dialog.localName !== "dialog" && dialog.querySelector(SAVE_BUTTON) !== null;
     // After a swap, the new thalweg-document binds its form only when the backend has responded.
-    const awaitsBinding = (button: Element) => button.closest(DIALOG) && isShown(button) && !button.closest("[data-thalweg-live]");
-    return dismissedAt !== undefined && dismissedAt === location.href && !isShown(dialog) && !isOnlyHidden
-        && ![...document.querySelectorAll(`thalweg-document ${SAVE_BUTTON}`)].some(awaitsBinding);
+    const awaitsBinding = (button: Element) =>
+        button.closest(DIALOG) && isShown(button) && !button.closest("[data-thalweg-live]");
+    return (
+        dismissedAt !== undefined &&
+        dismissedAt === location.href &&
+        !isShown(dialog) &&
+        !isOnlyHidden &&
+        ![...document.querySelectorAll(`thalweg-document ${SAVE_BUTTON}`)].some(awaitsBinding)
+    );
 }
 
 /** Calls a listener when the user has dismissed Bootstrap's modal around an element, or the one that has taken its place. */
 export function onModalDismissal(element: Element, listener: () => void, until: AbortController): void {
     const modal = element.closest(".modal");
     let dismissed: string | undefined;
-    const on = (type: string, handle: () => void) => modal?.ownerDocument.addEventListener(`${type}.bs.modal`, handle, until);
+    const on = (type: string, handle: () => void) =>
+        modal?.ownerDocument.addEventListener(`${type}.bs.modal`, handle, until);
     on("hide", () => (dismissed = dismissedAt));
     on("show", () => (dismissed = undefined));
     // The page can still show another modal in its own listener.

@@ -19,7 +19,7 @@ const isBound = (element: Element) =>
 /* Does what the further click would have done. The first one has placed the caret. */
 function select(control: Element, clicks: number): void {
     if (isTyping(control) && isActive(control)) {
-        if (control.selectionStart === null || clicks > 2 && control.localName === "input") {
+        if (control.selectionStart === null || (clicks > 2 && control.localName === "input")) {
             control.select();
         } else {
             control.setSelectionRange(...wordAround(control.value, control.selectionStart));
@@ -34,10 +34,16 @@ export function watchDoubleClicks(): Unsubscribe {
     const record = (event: MouseEvent) => {
         if (event.type === "mousedown") {
             if (event.detail < 2) {
-                const control = (event.composedPath()[0] as Partial<Element>).closest?.("input, textarea, select, label");
+                const control = (event.composedPath()[0] as Partial<Element>).closest?.(
+                    "input, textarea, select, label",
+                );
                 first = control ? { control, place: placeOf(control) } : undefined;
             }
-            hasMoved = event.detail > 1 && first !== undefined && isBound(first.control) && placeOf(first.control) !== first.place;
+            hasMoved =
+                event.detail > 1 &&
+                first !== undefined &&
+                isBound(first.control) &&
+                placeOf(first.control) !== first.place;
             if (hasMoved) {
                 select(first!.control, event.detail);
             }

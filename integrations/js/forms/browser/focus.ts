@@ -16,8 +16,8 @@ export function isUserEvent(): boolean {
 
 /** Returns the group of segments, such as day, month and year, if an element is one of them or selects them all. */
 export function segmentsOf(element: HTMLElement | null | undefined): HTMLElement | undefined {
-    const isSegment = element?.matches?.(SEGMENT) || element?.isContentEditable && element.querySelector(SEGMENT);
-    return isSegment ? element!.closest<HTMLElement>('[role="group"]') ?? element! : undefined;
+    const isSegment = element?.matches?.(SEGMENT) || (element?.isContentEditable && element.querySelector(SEGMENT));
+    return isSegment ? (element!.closest<HTMLElement>('[role="group"]') ?? element!) : undefined;
 }
 
 function moves({ addedNodes, removedNodes }: MutationRecord, element: Element): boolean {
@@ -38,24 +38,35 @@ export class Visit {
      * @param left is called once, when the user has left the control, with the element that gets the focus
      * @param groupOf is {@link segmentsOf} for the control of a component
      */
-    constructor(readonly element: HTMLElement, private readonly left: (next?: HTMLElement) => void, groupOf?: typeof segmentsOf) {
+    constructor(
+        readonly element: HTMLElement,
+        private readonly left: (next?: HTMLElement) => void,
+        groupOf?: typeof segmentsOf,
+    ) {
         this.area = groupOf?.(element) ?? element;
         this.#isInside = (other) => groupOf?.(other) === this.area;
         // Some browsers take the focus from a moved element without an event.
         this.#observer.observe(element.getRootNode(), { subtree: true, childList: true });
         // The control's own listener may close the popup.
-        element.addEventListener("keydown", () => (this.expanded = element.matches(EXPANDED)), { ...this.signalled, capture: true });
-        this.area.addEventListener("focusout", ({ relatedTarget, isTrusted }) => {
-            if (this.#isInside(relatedTarget as HTMLElement | null)) {
-                return;
-            }
-            if (relatedTarget || !isTrusted) {
-                this.#leave(relatedTarget as HTMLElement | null ?? undefined);
-            } else {
-                // If a script is moving the element, it has finished by then.
-                queueMicrotask(() => this.#check(this.#observer.takeRecords(), true));
-            }
-        }, this.signalled);
+        element.addEventListener("keydown", () => (this.expanded = element.matches(EXPANDED)), {
+            ...this.signalled,
+            capture: true,
+        });
+        this.area.addEventListener(
+            "focusout",
+            ({ relatedTarget, isTrusted }) => {
+                if (this.#isInside(relatedTarget as HTMLElement | null)) {
+                    return;
+                }
+                if (relatedTarget || !isTrusted) {
+                    this.#leave((relatedTarget as HTMLElement | null) ?? undefined);
+                } else {
+                    // If a script is moving the element, it has finished by then.
+                    queueMicrotask(() => this.#check(this.#observer.takeRecords(), true));
+                }
+            },
+            this.signalled,
+        );
     }
 
     /** The options for listeners that end with the visit. */

@@ -20,7 +20,9 @@ function replaceHints(event: Event): void {
         const hint = control?.getAttribute(AUTOCOMPLETE);
         if (control && hint != null) {
             control.setAttribute(AUTOCOMPLETE, "off");
-            event.currentTarget!.addEventListener("pageshow", () => control.setAttribute(AUTOCOMPLETE, hint), { once: true });
+            event.currentTarget!.addEventListener("pageshow", () => control.setAttribute(AUTOCOMPLETE, hint), {
+                once: true,
+            });
         }
     }
 }

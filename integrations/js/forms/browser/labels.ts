@@ -8,7 +8,8 @@ import type { Form } from "../form.js";
 /* A click on one of these inside a label does not activate its control. */
 const INTERACTIVE = "a[href], button, details, input, select, textarea";
 /* The attributes that have ids without a number sign. */
-const REFERENCES = /^(aria-(controls|describedby|details|errormessage|labelledby|owns)|commandfor|form|headers|list|popovertarget)$/;
+const REFERENCES =
+    /^(aria-(controls|describedby|details|errormessage|labelledby|owns)|commandfor|form|headers|list|popovertarget)$/;
 
 const controls = new WeakMap<Element, HTMLElement>();
 const warned = new Set<string>();
@@ -16,8 +17,12 @@ const warned = new Set<string>();
 function activate(event: Event): void {
     const label = event.currentTarget as HTMLLabelElement;
     const control = controls.get(label)!;
-    if (control.id === label.htmlFor && control !== label.control && !event.defaultPrevented
-        && !label.contains((event.target as Element).closest(INTERACTIVE))) {
+    if (
+        control.id === label.htmlFor &&
+        control !== label.control &&
+        !event.defaultPrevented &&
+        !label.contains((event.target as Element).closest(INTERACTIVE))
+    ) {
         event.preventDefault();
         control.focus();
         control.click();
@@ -49,13 +54,22 @@ export function warnOfReferences(row: Element): void {
     setTimeout(() => {
         const elements = [row, ...row.querySelectorAll("*")];
         for (const { id } of elements.filter((each) => each.id && row.isConnected && !warned.has(each.id))) {
-            const reference = !row.contains((row.getRootNode() as Document).getElementById(id)) && elements
-                .flatMap((each) => each.getAttributeNames().map((name) => ({ name, value: each.getAttribute(name)! })))
-                .find(({ name, value }) => value === `#${id}` || REFERENCES.test(name) && value.split(/\s+/).includes(id));
+            const reference =
+                !row.contains((row.getRootNode() as Document).getElementById(id)) &&
+                elements
+                    .flatMap((each) =>
+                        each.getAttributeNames().map((name) => ({ name, value: each.getAttribute(name)! })),
+                    )
+                    .find(
+                        ({ name, value }) =>
+                            value === `#${id}` || (REFERENCES.test(name) && value.split(/\s+/).includes(id)),
+                    );
             if (reference) {
                 warned.add(id);
-                console.warn(`Thalweg: each row repeats the id "${id}", so ${reference.name}="${reference.value}" refers to the first row. `
-                    + "Only labels refer to their own.");
+                console.warn(
+                    `Thalweg: each row repeats the id "${id}", so ${reference.name}="${reference.value}" refers to the first row. ` +
+                        "Only labels refer to their own.",
+                );
             }
         }
     });

@@ -43,8 +43,9 @@ export function removeCopies(root: Element, isUsed: (row: Element) => boolean): 
             element.remove();
         }
     }
-    for (const control of [root, ...root.querySelectorAll(`[${DISABLED}]`)].filter((each) =>
-        each.hasAttribute(DISABLED) && !disabled.has(each))) {
+    for (const control of [root, ...root.querySelectorAll(`[${DISABLED}]`)].filter(
+        (each) => each.hasAttribute(DISABLED) && !disabled.has(each),
+    )) {
         ["disabled", DISABLED].forEach((name) => control.removeAttribute(name));
     }
 }
@@ -73,7 +74,10 @@ export function setAttribute(element: Element, name: string, value: string): voi
 }
 
 /** Returns the element that gives a value back to its author. */
-export function returnedNote({ text, words = text, label, dismiss }: ReturnedValue, describe: (problem: Problem) => string): HTMLElement {
+export function returnedNote(
+    { text, words = text, label, dismiss }: ReturnedValue,
+    describe: (problem: Problem) => string,
+): HTMLElement {
     const note = markAdded(create("p", { className: "thalweg-returned" }));
     const quote = create("q", { textContent: words });
     quote.style.whiteSpace = "pre-wrap";
@@ -115,7 +119,7 @@ export class Note {
     show(problem: Problem | undefined, scope: { describe(problem: Problem): string }): void {
         this.set(problem ? scope.describe(problem) : "");
         if (problem && !wording.translate) {
-            wording.waiting.add(this.#translate = () => this.show(problem, scope));
+            wording.waiting.add((this.#translate = () => this.show(problem, scope)));
         }
     }
 
@@ -152,7 +156,8 @@ export class Note {
     /** Gives the text and its controls a custom property with a colour, or removes that. */
     setColor(color: string): void {
         [...this.controls, this.#element].forEach((each) =>
-            (each as HTMLElement | undefined)?.style.setProperty(`--thalweg-${this.kind}-color`, color));
+            (each as HTMLElement | undefined)?.style.setProperty(`--thalweg-${this.kind}-color`, color),
+        );
     }
 
     /** Shows a button for each answer after the text. */
@@ -168,12 +173,20 @@ export class Note {
             this.#buttons = markAdded(create("span", { className: "thalweg-answers" }));
             this.#buttons.setAttribute("role", "group");
             this.#buttons.setAttribute("aria-labelledby", this.#element.id);
-            this.#buttons.append(...answers.flatMap(({ label }, index) => [" ", button(label, (pressed) => {
-                if (isActive(pressed)) {
-                    ((this.controls.find((control) => control.matches(":checked")) ?? this.controls[0]) as HTMLElement).focus();
-                }
-                this.#answers[index]?.choose();
-            })]));
+            this.#buttons.append(
+                ...answers.flatMap(({ label }, index) => [
+                    " ",
+                    button(label, (pressed) => {
+                        if (isActive(pressed)) {
+                            (
+                                (this.controls.find((control) => control.matches(":checked")) ??
+                                    this.controls[0]) as HTMLElement
+                            ).focus();
+                        }
+                        this.#answers[index]?.choose();
+                    }),
+                ]),
+            );
             insertAfter(this.#element, this.#buttons);
             addLook(this.#buttons, ANSWERS_LOOK);
         }
@@ -181,7 +194,9 @@ export class Note {
 
     #describe(id: string, present: boolean): void {
         for (const control of this.controls) {
-            const others = (control.getAttribute("aria-describedby") ?? "").split(/\s+/).filter((each) => each !== "" && each !== id);
+            const others = (control.getAttribute("aria-describedby") ?? "")
+                .split(/\s+/)
+                .filter((each) => each !== "" && each !== id);
             setAttribute(control, "aria-describedby", [...others, ...(present ? [id] : [])].join(" "));
         }
     }

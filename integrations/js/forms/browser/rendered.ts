@@ -43,7 +43,7 @@ export function reset(control: Control): void {
 /** Returns a copy of a control as the page first showed it. Browsers normalize the values of the HTML, such as times. */
 export function asRendered(control: Control): Control {
     const restored = asRestored(control);
-    const copy = restored ?? control.cloneNode(true) as Control;
+    const copy = restored ?? (control.cloneNode(true) as Control);
     if (!restored) {
         reset(copy);
     }
@@ -52,20 +52,28 @@ export function asRendered(control: Control): Control {
 
 /** Whether the text of a control that has never been bound differs from that of its HTML. */
 export function isTypedEarly(control: Control): boolean {
-    return (isTyping(control) || control.type === "range" || control.type === "color") && !formModel.hasFilled?.(control)
-        && (control.validity.badInput || (control.value !== control.defaultValue || asRestored(control) !== undefined)
-            && control.value !== asRendered(control).value);
+    return (
+        (isTyping(control) || control.type === "range" || control.type === "color") &&
+        !formModel.hasFilled?.(control) &&
+        (control.validity.badInput ||
+            ((control.value !== control.defaultValue || asRestored(control) !== undefined) &&
+                control.value !== asRendered(control).value))
+    );
 }
 
 /** Whether the user has made a choice in a control that has never been bound. */
 export function isChosenEarly(control: Control): boolean {
     const restored = isChoice(control) && asRestored(control);
-    return restored ? !sameJson(chosenIn([control]), chosenIn([restored]))
-        : isChoice(control) && globalThis.CSS?.supports?.("selector(:user-valid)") && control.matches(":user-valid, :user-invalid");
+    return restored
+        ? !sameJson(chosenIn([control]), chosenIn([restored]))
+        : isChoice(control) &&
+              globalThis.CSS?.supports?.("selector(:user-valid)") &&
+              control.matches(":user-valid, :user-invalid");
 }
 
 /** Whether the user is in a control inside an element that has never been bound, or has changed one. */
 export function isUsedEarly(element: Element): boolean {
-    return [...element.querySelectorAll<Control>(INPUTS)].some((each) =>
-        isActive(each) || isTypedEarly(each) || isChosenEarly(each));
+    return [...element.querySelectorAll<Control>(INPUTS)].some(
+        (each) => isActive(each) || isTypedEarly(each) || isChosenEarly(each),
+    );
 }

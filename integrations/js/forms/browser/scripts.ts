@@ -12,7 +12,8 @@ const REACTION_MILLIS = 600;
 /* How long a button may take to fetch a value. */
 const BUTTON_MILLIS = 3000;
 const BUTTONS = "button, a, [role=button], input[type=button]";
-const OWN_BUTTONS = ".thalweg-answers *, [type=reset], [data-thalweg-save], [data-set], [data-add], [data-remove], [data-move]";
+const OWN_BUTTONS =
+    ".thalweg-answers *, [type=reset], [data-thalweg-save], [data-set], [data-add], [data-remove], [data-move]";
 
 const hasControls = (field: Field): field is ControlField => "noteSilentChange" in field;
 
@@ -48,7 +49,9 @@ export class ScriptedValues {
         let found = false;
         for (const field of this.fields) {
             if (hasControls(field)) {
-                const isReaction = since >= this.#pressed && since < Math.max(this.#reacting, this.#formatting.get(field) ?? -Infinity);
+                const isReaction =
+                    since >= this.#pressed &&
+                    since < Math.max(this.#reacting, this.#formatting.get(field) ?? -Infinity);
                 found = field.noteSilentChange(isReaction || !this.#used.has(field)) || found;
             }
         }
@@ -81,6 +84,8 @@ export class ScriptedValues {
             }
         };
         const listener = (event: Event) => record(event, event.composedPath()[0] as Partial<Element>);
-        return all(capture(["mousedown", "keydown", "click", "visibilitychange"], listener), () => clearInterval(timer));
+        return all(capture(["mousedown", "keydown", "click", "visibilitychange"], listener), () =>
+            clearInterval(timer),
+        );
     }
 }

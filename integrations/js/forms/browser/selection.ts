@@ -16,13 +16,15 @@ export function followSelection(before: string, after: string, start: number, en
     const follow = (position: number, side: "start" | "end" | "caret") => {
         let shift = 0;
         for (const { from, to, text } of changes) {
-            if (position < from || position === from && side !== "start") {
+            if (position < from || (position === from && side !== "start")) {
                 break;
             }
             if (position < to) {
                 const head = before.slice(from, position);
                 const tail = before.slice(position, to);
-                const caret = text.startsWith(head) ? head.length : text.length - (text.endsWith(tail) ? tail.length : 0);
+                const caret = text.startsWith(head)
+                    ? head.length
+                    : text.length - (text.endsWith(tail) ? tail.length : 0);
                 return from + shift + { start: 0, end: text.length, caret }[side];
             }
             shift += text.length - (to - from);
@@ -78,7 +80,10 @@ export function keepingSelection(control: Element | undefined, change: () => voi
             if (isFull) {
                 control.select();
             } else if (start !== null) {
-                control.setSelectionRange(...followSelection(value, control.value, start, end!), selectionDirection ?? undefined);
+                control.setSelectionRange(
+                    ...followSelection(value, control.value, start, end!),
+                    selectionDirection ?? undefined,
+                );
             }
             control.scrollTop = scrollTop;
             unnoticed.get(control)?.ended.abort();
@@ -87,10 +92,10 @@ export function keepingSelection(control: Element | undefined, change: () => voi
             }
         }
     };
-    const stop = endWait = () => {
+    const stop = (endWait = () => {
         restore();
         ended.abort();
-    };
+    });
     USER_EVENTS.forEach((type) => control.addEventListener(type, stop, { capture: true, signal: ended.signal }));
     change();
     restore();

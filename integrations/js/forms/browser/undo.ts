@@ -23,9 +23,18 @@ export function directionOf(event: KeyboardEvent | InputEvent): Direction | unde
         return event.inputType === "historyUndo" ? "undo" : event.inputType === "historyRedo" ? "redo" : undefined;
     }
     // In layouts without Latin letters, the position of the key counts.
-    const key = (/^\P{sc=Latin}$/u.test(event.key) && /\p{L}/u.test(event.key) ? event.code.slice("Key".length) : event.key)?.toLowerCase();
-    return !(event.ctrlKey || event.metaKey) || event.altKey ? undefined
-        : key === "z" ? event.shiftKey ? "redo" : "undo" : key === "y" && event.ctrlKey ? "redo" : undefined;
+    const key = (
+        /^\P{sc=Latin}$/u.test(event.key) && /\p{L}/u.test(event.key) ? event.code.slice("Key".length) : event.key
+    )?.toLowerCase();
+    return !(event.ctrlKey || event.metaKey) || event.altKey
+        ? undefined
+        : key === "z"
+          ? event.shiftKey
+              ? "redo"
+              : "undo"
+          : key === "y" && event.ctrlKey
+            ? "redo"
+            : undefined;
 }
 
 /** The steps of a user in one control, since a script has last replaced its value. */
@@ -46,29 +55,45 @@ export class ControlUndo {
     constructor(private readonly control: TextElement) {
         this.#latest = this.#state();
         const element: HTMLElement = control;
-        element.addEventListener("beforeinput", (event) => (directionOf(event) ? this.#handle(event) : this.#record(event)));
-        element.addEventListener("input", (event) => {
-            if (isUpdating(control)) {
-                return;
-            }
-            const hadPoint = this.#hidesPoint
-                || /\D/.test(this.#latest.value.replace("-", "") + ((event as InputEvent).data ?? "").replace("-", ""));
-            this.#hidesPoint = event.isTrusted && control.type === "number" && hadPoint && /^-?\d+$/.test(control.value);
-            this.#latest = this.#state();
-            this.#steps.redo = event.isTrusted ? [] : this.#steps.redo;
-        }, true);
+        element.addEventListener("beforeinput", (event) =>
+            directionOf(event) ? this.#handle(event) : this.#record(event),
+        );
+        element.addEventListener(
+            "input",
+            (event) => {
+                if (isUpdating(control)) {
+                    return;
+                }
+                const hadPoint =
+                    this.#hidesPoint ||
+                    /\D/.test(
+                        this.#latest.value.replace("-", "") + ((event as InputEvent).data ?? "").replace("-", ""),
+                    );
+                this.#hidesPoint =
+                    event.isTrusted && control.type === "number" && hadPoint && /^-?\d+$/.test(control.value);
+                this.#latest = this.#state();
+                this.#steps.redo = event.isTrusted ? [] : this.#steps.redo;
+            },
+            true,
+        );
         // Inputs for numbers and e-mail addresses do not reveal their selection, so whatever can change that ends the step.
         const endStep = () => (this.#inputType = undefined);
         ["focusout", "pointerdown"].forEach((type) => element.addEventListener(type, endStep));
         element.addEventListener("focusout", () => this.#expire());
         element.addEventListener("keydown", (event) => {
-            if (!event.isComposing && (event.metaKey || event.ctrlKey && !event.altKey || /^(Arrow|Home|End|Page|Enter)/.test(event.key))) {
+            if (
+                !event.isComposing &&
+                (event.metaKey || (event.ctrlKey && !event.altKey) || /^(Arrow|Home|End|Page|Enter)/.test(event.key))
+            ) {
                 endStep();
             }
             // The application's own listeners come first.
             if (directionOf(event)) {
-                control.ownerDocument.defaultView?.addEventListener("keydown", (last) => last === event && this.#handle(event),
-                    { once: true });
+                control.ownerDocument.defaultView?.addEventListener(
+                    "keydown",
+                    (last) => last === event && this.#handle(event),
+                    { once: true },
+                );
             }
         });
     }
@@ -97,7 +122,9 @@ export class ControlUndo {
 
     /** Makes the steps that go back to one text go to another. */
     redirect(from: string | undefined, value: string): void {
-        this.#steps.undo = this.#steps.undo.map((state) => (state.value === from ? { value, start: null, end: null } : state));
+        this.#steps.undo = this.#steps.undo.map((state) =>
+            state.value === from ? { value, start: null, end: null } : state,
+        );
     }
 
     #expire(): void {
@@ -147,9 +174,10 @@ export class ControlUndo {
     #record({ inputType, isComposing }: InputEvent): void {
         this.#expire();
         const present = this.#present();
-        const isAtCaret = isComposing || present.start === this.#latest.start && present.end === this.#latest.end;
-        const continues = inputType === this.#inputType && CONTINUING.test(inputType) && isAtCaret
-            || inputType === "insertFromDrop" && this.#inputType === "deleteByDrag";
+        const isAtCaret = isComposing || (present.start === this.#latest.start && present.end === this.#latest.end);
+        const continues =
+            (inputType === this.#inputType && CONTINUING.test(inputType) && isAtCaret) ||
+            (inputType === "insertFromDrop" && this.#inputType === "deleteByDrag");
         if (!continues && !this.#hidesPoint) {
             this.#push(present);
         }

@@ -15,7 +15,10 @@ export function followKeys(control: HTMLInputElement): void {
     });
     for (const type of ["input", "keyup"]) {
         // After a leading zero, a date still counts as empty.
-        control.addEventListener(type, (event) => control.validity.badInput || !control.value && digitOf(event) || typed.delete(control));
+        control.addEventListener(
+            type,
+            (event) => control.validity.badInput || (!control.value && digitOf(event)) || typed.delete(control),
+        );
     }
 }
 

@@ -20,8 +20,24 @@ import { mergeWords } from "../model/merge.js";
 import { CHANGED, UNFINISHED } from "../model/problems.js";
 import { isNode, snapshot, withValue, type Slot } from "../model/sources.js";
 import {
-    choiceStates, chosenIn, editsDate, isChoice, isDate, isFormatting, isList, isTyping, lacksOption, parse, parseChoice,
-    parseText, setError, show, showChosen, textOf, type Control, type Parsed,
+    choiceStates,
+    chosenIn,
+    editsDate,
+    isChoice,
+    isDate,
+    isFormatting,
+    isList,
+    isTyping,
+    lacksOption,
+    parse,
+    parseChoice,
+    parseText,
+    setError,
+    show,
+    showChosen,
+    textOf,
+    type Control,
+    type Parsed,
 } from "../model/values.js";
 import type { Answer, Problem } from "../options.js";
 import type { Interrupted } from "../saving/unsaved.js";
@@ -59,7 +75,11 @@ export class ControlField extends Field {
     /* Whether the first refresh must leave the text alone. Setting it again would lose a composition, or the point of "12." */
     #keepsEarlyText = false;
 
-    constructor(private readonly form: Form, name: string, readonly controls: readonly Control[]) {
+    constructor(
+        private readonly form: Form,
+        name: string,
+        readonly controls: readonly Control[],
+    ) {
         super(form, name);
         const insert = (note: Element) => insertAfter(controls.at(-1)!, note);
         this.#error = new Note("error", controls, insert, () => form.noteFor("error", name));
@@ -70,8 +90,10 @@ export class ControlField extends Field {
         const { value: text, selectionStart, selectionEnd } = this.#control as HTMLInputElement;
         const rendered = early ? asRendered(early).value : "";
         const isChosen = fresh.some(isChosenEarly);
-        const chosen = isChosen || isChoice(this.#control) && fresh.length > 0 && this.group
-            ? { now: chosenIn(controls), rendered: chosenIn(controls.map(asRendered)) } : undefined;
+        const chosen =
+            isChosen || (isChoice(this.#control) && fresh.length > 0 && this.group)
+                ? { now: chosenIn(controls), rendered: chosenIn(controls.map(asRendered)) }
+                : undefined;
         const copies = fresh.filter((control) => asRestored(control));
         // The browser fills in no earlier values when Turbo restores a page.
         const isReliable = copies.length > 0 || !isRevisited();
@@ -79,8 +101,13 @@ export class ControlField extends Field {
         controls.forEach((control) => this.#listen(control));
         const offer = offerOf.bind(undefined, this, controls, (value, slot) => enteredIn(controls, value, slot));
         const edited = { node: form.source.value, field: name, text: () => this.#text?.text, offer };
-        this.#closed.signal.addEventListener("abort",
-            all(markThreads(controls, edited, form.options.comments), form.source.watch(name, () => this.refresh())));
+        this.#closed.signal.addEventListener(
+            "abort",
+            all(
+                markThreads(controls, edited, form.options.comments),
+                form.source.watch(name, () => this.refresh()),
+            ),
+        );
         this.#keepsEarlyText = early !== undefined;
         this.refresh();
         this.#keepsEarlyText = false;
@@ -97,8 +124,12 @@ export class ControlField extends Field {
             this.advance({ type: "script", text: this.text, meaning: "forSave" });
         }
         form.page.add(this);
-        if (active === this.#control && active.value === text && selectionStart != null
-            && (active as HTMLInputElement).selectionStart !== selectionStart) {
+        if (
+            active === this.#control &&
+            active.value === text &&
+            selectionStart != null &&
+            (active as HTMLInputElement).selectionStart !== selectionStart
+        ) {
             (active as HTMLInputElement).setSelectionRange(selectionStart, selectionEnd);
         }
     }
@@ -111,10 +142,11 @@ export class ControlField extends Field {
         }
         const slot = this.slot()!;
         const isScripted = !this.#text && !this.focused && !mayHaveEdited(control);
-        if (isScripted && (isFormatting(control, slot) || isReliable && this.#takesDefault())) {
+        if (isScripted && (isFormatting(control, slot) || (isReliable && this.#takesDefault()))) {
             return void this.advance({ type: "script", text, meaning: "forSave" });
         }
-        const wasSeen = stored === rendered || !this.#text && sameJson(parseText(rendered, control, slot), { value: slot.get() });
+        const wasSeen =
+            stored === rendered || (!this.#text && sameJson(parseText(rendered, control, slot), { value: slot.get() }));
         const isEdit = (wasSeen || stored === "") && isReliable;
         if (!this.#text) {
             this.element ??= control;
@@ -160,7 +192,9 @@ export class ControlField extends Field {
 
     /** Whether a script has changed the value without an event. */
     get changedSilently(): boolean {
-        return this.marked || !this.typed && !this.#text && this.#control.type !== "output" && this.text !== this.shown;
+        return (
+            this.marked || (!this.typed && !this.#text && this.#control.type !== "output" && this.text !== this.shown)
+        );
     }
 
     /** Whether the user is being asked about such a value. */
@@ -178,16 +212,22 @@ export class ControlField extends Field {
         const control = this.#control;
         const { text } = this;
         // With new options, the browser changes the choice by itself.
-        const isChanged = this.typed ? this.isOverwritten : this.changedSilently && (!isChoice(control) || this.#hasSameChoices());
+        const isChanged = this.typed
+            ? this.isOverwritten
+            : this.changedSilently && (!isChoice(control) || this.#hasSameChoices());
         if (!isChanged || text === this.state.scripted?.text || isUpdating(control)) {
             return false;
         }
         const { group } = this;
         const slot = this.slot();
-        const isExempt = control.matches(":disabled") || !group && (this.focused || control.hasAttribute("readonly"));
+        const isExempt = control.matches(":disabled") || (!group && (this.focused || control.hasAttribute("readonly")));
         const counts = !ignores && slot && !isExempt && !sameJson(this.parse(slot), { value: snapshot(slot.get()) });
         if (!counts || isFormatting(control, slot)) {
-            this.advance({ type: "script", text, meaning: counts || !this.typed && this.#takesDefault() ? "forSave" : "none" });
+            this.advance({
+                type: "script",
+                text,
+                meaning: counts || (!this.typed && this.#takesDefault()) ? "forSave" : "none",
+            });
             return false;
         }
         this.handle({ type: "script", text, meaning: "value" });
@@ -200,15 +240,22 @@ export class ControlField extends Field {
     /* Whether Save stores what a script puts into the controls at any time. It cannot be the formatting of a stored value. */
     #takesDefault(): boolean {
         const { stored, enabled } = this.state;
-        return enabled && this.group !== undefined && String((stored as string | undefined) ?? "") === ""
-            && !this.#control.matches(":disabled, [readonly]");
+        return (
+            enabled &&
+            this.group !== undefined &&
+            String((stored as string | undefined) ?? "") === "" &&
+            !this.#control.matches(":disabled, [readonly]")
+        );
     }
 
     /* Shows the stored value again if its option has returned, or if a marked text has turned out to be that value. */
     #dropScripted(): void {
         const isLost = this.state.option === "lost";
-        const slot = this.marked || isLost && !this.group?.writing.includes(this) ? this.slot() : undefined;
-        if (slot && (isLost ? !lacksOption(this.#control, slot) : this.text === this.shown || isFormatting(this.#control, slot))) {
+        const slot = this.marked || (isLost && !this.group?.writing.includes(this)) ? this.slot() : undefined;
+        if (
+            slot &&
+            (isLost ? !lacksOption(this.#control, slot) : this.text === this.shown || isFormatting(this.#control, slot))
+        ) {
             this.discard();
         }
     }
@@ -249,9 +296,15 @@ export class ControlField extends Field {
     #listen(control: Control): void {
         bound.set(control, this);
         guard(control);
-        const on = <E extends keyof HTMLElementEventMap>(event: E, listener: (event: HTMLElementEventMap[E]) => unknown, capture = false) =>
-            (control as HTMLElement).addEventListener(event, (fired) => isUpdating(control) || listener(fired),
-                { signal: this.#closed.signal, capture });
+        const on = <E extends keyof HTMLElementEventMap>(
+            event: E,
+            listener: (event: HTMLElementEventMap[E]) => unknown,
+            capture = false,
+        ) =>
+            (control as HTMLElement).addEventListener(event, (fired) => isUpdating(control) || listener(fired), {
+                signal: this.#closed.signal,
+                capture,
+            });
         const noteChange = (event: Event) => {
             if (!this.#text && (this.typed || this.text !== this.shown) && !this.#reportsLoss(event)) {
                 this.scope.page.selects.noteChange();
@@ -268,7 +321,7 @@ export class ControlField extends Field {
         };
         let changed: string | undefined;
         // flatpickr sends `input` after `change`, which must not remove the question that this has raised.
-        on("input", () => this.question && control.value === changed || typed());
+        on("input", () => (this.question && control.value === changed) || typed());
         on("change", (event) => {
             const { isTrusted } = event;
             changed = control.value;
@@ -279,17 +332,21 @@ export class ControlField extends Field {
                 }
                 // By then the form has seen the new options, and a widget has reported the change that has caused them.
                 return control.matches(":required") && control.value === "" && this.#reportsLoss(event)
-                    ? queueMicrotask(() => this.#closed.signal.aborted || this.#choose(control, true)) : this.#choose(control);
+                    ? queueMicrotask(() => this.#closed.signal.aborted || this.#choose(control, true))
+                    : this.#choose(control);
             }
             // Scripts and autofill may send no `input` before.
-            if ((!this.typed || this.marked && !isTrusted) && control.value !== this.shown) {
+            if ((!this.typed || (this.marked && !isTrusted)) && control.value !== this.shown) {
                 typed();
             }
             // Browsers also send this event when the control is moved or the window loses the focus. The visit tells these apart.
-            const blurred = isTrusted && isTyping(control) && this.focused
-                && (!isActive(control) || !isDate(control) && !control.ownerDocument.hasFocus());
+            const blurred =
+                isTrusted &&
+                isTyping(control) &&
+                this.focused &&
+                (!isActive(control) || (!isDate(control) && !control.ownerDocument.hasFocus()));
             // The year 2030 would otherwise be sent as 0002, 0020 and 0203 first.
-            return blurred || this.#byKey || this.focused && isBrowsing(false) || this.leave();
+            return blurred || this.#byKey || (this.focused && isBrowsing(false)) || this.leave();
         });
         on("pointerdown", () => (this.#byKey = false));
         on("keydown", (event) => {
@@ -358,12 +415,13 @@ export class ControlField extends Field {
         // A choice waits only for its object, its button or an answer. Another user may have created that object, and the page may
         // offer other choices by now.
         const mayBeEmpty = this.group !== undefined || interrupted.problem === CHANGED;
-        const fits = !isChoice(this.#control) || mayBeEmpty || this.isNested && interrupted.text !== "";
+        const fits = !isChoice(this.#control) || mayBeEmpty || (this.isNested && interrupted.text !== "");
         return fits && this.canShow(interrupted.text) && super.resume(interrupted);
     }
 
     protected override canShow(text: string): boolean {
-        return isChoice(this.#control) ? text.split("\n").every((each) => each === "" || choiceStates(this.controls).includes(each))
+        return isChoice(this.#control)
+            ? text.split("\n").every((each) => each === "" || choiceStates(this.controls).includes(each))
             : this.#control.type !== "output";
     }
 
@@ -377,7 +435,8 @@ export class ControlField extends Field {
             // A script may have checked another button, or none.
             return parseChoice(this.text, this.controls, control, slot);
         }
-        return !isChoice(control) && control.value === this.shown && !control.validity.badInput ? undefined
+        return !isChoice(control) && control.value === this.shown && !control.validity.badInput
+            ? undefined
             : parse(this.controls, control, slot, this.state.option !== "emptied");
     }
 
@@ -387,11 +446,13 @@ export class ControlField extends Field {
             return undefined;
         }
         if (value.type !== "__fluid_handle__") {
-            return typeof value.collaborative === "function" ? value as unknown as SharedString : undefined;
+            return typeof value.collaborative === "function" ? (value as unknown as SharedString) : undefined;
         }
         try {
             const found = this.form.container.resolve(value as unknown as Handle);
-            return found.kind === "structure" && "collaborative" in found.object ? found.object as unknown as SharedString : null;
+            return found.kind === "structure" && "collaborative" in found.object
+                ? (found.object as unknown as SharedString)
+                : null;
         } catch {
             // Any client can store an invalid handle.
             return null;
@@ -407,14 +468,23 @@ export class ControlField extends Field {
                 this.giveBack(this.text);
             }
             this.#closeText();
-            this.#text = text ? new TextControl(control as HTMLInputElement, text, (edit) => this.#editText(edit),
-                () => this.#holdWords()) : undefined;
+            this.#text = text
+                ? new TextControl(
+                      control as HTMLInputElement,
+                      text,
+                      (edit) => this.#editText(edit),
+                      () => this.#holdWords(),
+                  )
+                : undefined;
             if (this.typed) {
                 this.discard();
             }
         }
         // A control must not replace a handle or a node by its text.
-        return this.#text !== undefined || text === undefined && slot?.type !== "handle" && !(isNode(value) && !Array.isArray(value));
+        return (
+            this.#text !== undefined ||
+            (text === undefined && slot?.type !== "handle" && !(isNode(value) && !Array.isArray(value)))
+        );
     }
 
     #editText(edit: () => void): boolean {
@@ -476,11 +546,19 @@ export class ControlField extends Field {
         const { controls } = this;
         if (this.#keepsEarlyText) {
             this.shown = textOf(this.#control, slot);
-        } else if (!this.#text && (changed || !this.#isForSave && !(isChoice(controls[0]!) && this.#hasSameChoices()))) {
+        } else if (
+            !this.#text &&
+            (changed || (!this.#isForSave && !(isChoice(controls[0]!) && this.#hasSameChoices())))
+        ) {
             const before = this.text;
             const { selects } = this.scope.page;
             const stored = textOf(this.#control, slot);
-            if (selects.wasShown(this, stored) && lacksOption(this.#control, slot) && !slot.fixed && this.scope.allows(this.name)) {
+            if (
+                selects.wasShown(this, stored) &&
+                lacksOption(this.#control, slot) &&
+                !slot.fixed &&
+                this.scope.allows(this.name)
+            ) {
                 this.shown = stored;
                 return this.handle({ type: "optionLost", text: before });
             }
@@ -549,8 +627,11 @@ export class ControlField extends Field {
     #rounding(): string {
         const slot = isRounded(this.state) ? this.slot() : undefined;
         const textFor = (value: unknown) => textOf(this.#control, withValue(slot!, value));
-        return slot ? this.form.describe(formProblem("rounded", "formRounded", textFor(this.state.written),
-            textFor(this.state.stored))) : "";
+        return slot
+            ? this.form.describe(
+                  formProblem("rounded", "formRounded", textFor(this.state.written), textFor(this.state.stored)),
+              )
+            : "";
     }
 
     override setEditors(names: readonly string[]): void {

@@ -21,7 +21,10 @@ export abstract class FieldBase {
     #group: Group | undefined;
     #dialog: Element | undefined;
 
-    constructor(readonly scope: Scope, readonly name: string) {}
+    constructor(
+        readonly scope: Scope,
+        readonly name: string,
+    ) {}
 
     /** Whether the user has entered a value that the document lacks. Nothing overwrites it. */
     abstract get typed(): boolean;
@@ -61,7 +64,11 @@ export abstract class FieldBase {
     /** Returns whether its value is a secret. That stays so once a control has told it. */
     checkSecret(controls = this.controls): boolean {
         const { page, source } = this.scope;
-        return page.secrets.has(this.string ?? source.structure, () => (this.string ? [] : source.storedPath(this.name)), controls.some(isSecret));
+        return page.secrets.has(
+            this.string ?? source.structure,
+            () => (this.string ? [] : source.storedPath(this.name)),
+            controls.some(isSecret),
+        );
     }
 
     /** Returns whether the controls can show a text as an entered value. */
@@ -83,12 +90,12 @@ export abstract class FieldBase {
 
     /** The group whose button writes the value. A typed value stays in it without its control. */
     get group(): Group | undefined {
-        return this.string === undefined ? this.findGroup() ?? (this.typed ? this.#group : undefined) : undefined;
+        return this.string === undefined ? (this.findGroup() ?? (this.typed ? this.#group : undefined)) : undefined;
     }
 
     /** Call it before each change of the state, which can make the value a typed one. Returns the group. */
     protected rememberGroup(): Group | undefined {
-        return this.#group = this.group;
+        return (this.#group = this.group);
     }
 
     /**
@@ -121,13 +128,17 @@ export abstract class FieldBase {
     paths(): string[] {
         const { source, part } = this.scope;
         const path = [...source.path(false), this.name].join(".");
-        return part === undefined ? [path] : this.string === source.structure ? [path, part] : [path, `${part}.${path}`];
+        return part === undefined
+            ? [path]
+            : this.string === source.structure
+              ? [path, part]
+              : [path, `${part}.${path}`];
     }
 
     /** The control in which the user was last, if it shows a text that its value lacks: a typo in a number, or part of a date. */
     protected get unreadable(): HTMLInputElement | undefined {
         const control = this.element as Partial<HTMLInputElement> | undefined;
-        return control?.validity?.badInput ? control as HTMLInputElement : undefined;
+        return control?.validity?.badInput ? (control as HTMLInputElement) : undefined;
     }
 
     /** Frameworks see no difference between that text and an empty value, so it would stay for the next record or user. */

@@ -10,8 +10,20 @@ import { undoOf } from "../browser/guards.js";
 import { keepingSelection } from "../browser/selection.js";
 import { keysIn } from "../browser/unreadable.js";
 import {
-    competes, INITIAL, isOutdated, isRefused, isWritable, next, problemIn, questionOf, waitsForRow,
-    type Effect, type EntryEvent, type EntryState, type Finished, type Findings,
+    competes,
+    INITIAL,
+    isOutdated,
+    isRefused,
+    isWritable,
+    next,
+    problemIn,
+    questionOf,
+    waitsForRow,
+    type Effect,
+    type EntryEvent,
+    type EntryState,
+    type Finished,
+    type Findings,
 } from "../model/entry.js";
 import { BLOCKED, CHANGED, isDoubt, KEEP, UNFINISHED, withoutEnter } from "../model/problems.js";
 import { snapshot, withValue, type Slot } from "../model/sources.js";
@@ -104,14 +116,18 @@ export abstract class Field extends FieldBase {
         }
         this.#visit?.end();
         this.element = element;
-        this.#visit = new Visit(element, (following) => {
-            if (following && isBrowsingTo(following)) {
-                return void this.enter(following);
-            }
-            this.#visit = undefined;
-            this.scope.page.focus(this, false);
-            this.leave();
-        }, groupOf);
+        this.#visit = new Visit(
+            element,
+            (following) => {
+                if (following && isBrowsingTo(following)) {
+                    return void this.enter(following);
+                }
+                this.#visit = undefined;
+                this.scope.page.focus(this, false);
+                this.leave();
+            },
+            groupOf,
+        );
         this.scope.page.focus(this, true);
         if (isDoubt(this.question)) {
             this.#show();
@@ -145,7 +161,9 @@ export abstract class Field extends FieldBase {
                 case "showStored": {
                     const slot = this.slot();
                     if (slot) {
-                        keepingSelection(effect.changed ? this.#selecting() : undefined, () => this.showStored(slot, effect.changed));
+                        keepingSelection(effect.changed ? this.#selecting() : undefined, () =>
+                            this.showStored(slot, effect.changed),
+                        );
                     }
                     break;
                 }
@@ -176,16 +194,29 @@ export abstract class Field extends FieldBase {
 
     #show(): void {
         const { question, scope } = this;
-        const problem = this.problem === CHANGED ? conflictOf(this.controls, this.slot()!, this.#state.unnoticed) : this.problem;
+        const problem =
+            this.problem === CHANGED ? conflictOf(this.controls, this.slot()!, this.#state.unnoticed) : this.problem;
         const doubt = isDoubt(question) ? this.#findings().doubt : undefined;
         const both = () => {
             const input = this.question === CHANGED ? this.#input() : undefined;
             return input && merge(input, this.#state, true);
         };
-        const answers = question ? answersTo(doubt, scope, (text) => this.#confirm(text), () => this.#escape(this.element), both,
-            this.group && KEEP) : [];
+        const answers = question
+            ? answersTo(
+                  doubt,
+                  scope,
+                  (text) => this.#confirm(text),
+                  () => this.#escape(this.element),
+                  both,
+                  this.group && KEEP,
+              )
+            : [];
         const hasEnter = this.focused && this.element?.localName !== "textarea";
-        this.showState(this.#state.enabled, problem ? scope.describe(hasEnter ? problem : withoutEnter(problem)) : "", answers);
+        this.showState(
+            this.#state.enabled,
+            problem ? scope.describe(hasEnter ? problem : withoutEnter(problem)) : "",
+            answers,
+        );
         scope.page.unsaved.track(this);
         for (const [listener, { enabled, stored }] of this.#watchers) {
             if (enabled !== this.#state.enabled || !sameJson(stored, this.#state.stored)) {
@@ -283,13 +314,17 @@ export abstract class Field extends FieldBase {
         if (own && !this.typed && this.isNested && !this.group) {
             this.advance({ type: "sent", value: stored });
             // The binding can end in a listener, which must not edit.
-            queueMicrotask(() => this.scope.attempt(this.name, () => {
-                const slot = this.slot()!;
-                const others = Array.isArray(stored) ? [stored.filter((each) => !own.split("\n").includes(String(each)))] : [];
-                if (sameJson(snapshot(slot.get()), stored)) {
-                    this.scope.container.edit(() => [...others, stored].forEach((value) => write(slot, value)));
-                }
-            }));
+            queueMicrotask(() =>
+                this.scope.attempt(this.name, () => {
+                    const slot = this.slot()!;
+                    const others = Array.isArray(stored)
+                        ? [stored.filter((each) => !own.split("\n").includes(String(each)))]
+                        : [];
+                    if (sameJson(snapshot(slot.get()), stored)) {
+                        this.scope.container.edit(() => [...others, stored].forEach((value) => write(slot, value)));
+                    }
+                }),
+            );
         }
     }
 
@@ -369,7 +404,13 @@ export abstract class Field extends FieldBase {
             // These steps would replace the value of another user.
             undoOf(this.element)?.[this.typed ? "forgetEarlier" : "clear"]();
         }
-        this.handle({ type: "compared", result: this.#compare(), changed, pinned: this.focused || this.unreadable !== undefined, text });
+        this.handle({
+            type: "compared",
+            result: this.#compare(),
+            changed,
+            pinned: this.focused || this.unreadable !== undefined,
+            text,
+        });
         if (!this.typed) {
             undoOf(this.element)?.saved(this.shown);
         }
@@ -388,19 +429,25 @@ export abstract class Field extends FieldBase {
     /** Returns the typed value if it is valid. */
     entered(): { readonly value: unknown } | undefined {
         const slot = this.slot();
-        const parsed = this.typed && slot ? this.parse(slot) ?? { value: slot.get() } : undefined;
+        const parsed = this.typed && slot ? (this.parse(slot) ?? { value: slot.get() }) : undefined;
         return parsed && "value" in parsed ? parsed : undefined;
     }
 
     #compare(): "equal" | "different" | "invalid" {
         const entered = this.entered();
-        return !entered ? "invalid" : sameJson(snapshot(entered.value), snapshot(this.slot()?.get())) ? "equal" : "different";
+        return !entered
+            ? "invalid"
+            : sameJson(snapshot(entered.value), snapshot(this.slot()?.get()))
+              ? "equal"
+              : "different";
     }
 
     /** Whether the typed value needs nothing more from the user to be written. */
     get ready(): boolean {
         const entered = this.editing ? this.entered() : undefined;
-        return entered !== undefined && !hasPartialYear(entered.value, this.element as Control | undefined, this.slot()!);
+        return (
+            entered !== undefined && !hasPartialYear(entered.value, this.element as Control | undefined, this.slot()!)
+        );
     }
 
     #writeTyped(): void {
@@ -445,7 +492,9 @@ export abstract class Field extends FieldBase {
         if ("problem" in parsed) {
             return parsed.problem;
         }
-        return sameJson(snapshot(parsed.value), snapshot(slot.get())) ? undefined : this.edit(() => this.#store(slot, parsed.value), text);
+        return sameJson(snapshot(parsed.value), snapshot(slot.get()))
+            ? undefined
+            : this.edit(() => this.#store(slot, parsed.value), text);
     }
 
     #store(slot: Slot, value: unknown): void {
@@ -453,15 +502,17 @@ export abstract class Field extends FieldBase {
         // A new object also gets the values that have waited for it, and a rejection must return these, too.
         const included = new Map<Field, string>();
         const ids = recordIds(container);
-        const edit = () => write(slot, value, (name) => {
-            const field = this.#companion(name);
-            const entered = field?.question ? undefined : field?.entered();
-            if (field && entered) {
-                included.set(field, field.text);
-            }
-            return entered;
-        });
-        const waiting = page.unsaved.typedOf(source.value)
+        const edit = () =>
+            write(slot, value, (name) => {
+                const field = this.#companion(name);
+                const entered = field?.question ? undefined : field?.entered();
+                if (field && entered) {
+                    included.set(field, field.text);
+                }
+                return entered;
+            });
+        const waiting = page.unsaved
+            .typedOf(source.value)
             .filter((field) => !field.writing && field.waitsForRow && field.string === undefined);
         // A list takes several edits, also in a new object.
         if (Array.isArray(value) || slot.missing || waiting.length > 0) {
@@ -533,7 +584,7 @@ export abstract class Field extends FieldBase {
         if (takenBack) {
             returned = problem && sent?.text !== undefined && !this.typed ? { problem, text: sent.text } : undefined;
             // Each tick and each key is an edit of its own, so the next rejection can be about this field, too.
-            if (sent?.text !== undefined && !Array.isArray(sent.value) || !this.scope.container.dirty) {
+            if ((sent?.text !== undefined && !Array.isArray(sent.value)) || !this.scope.container.dirty) {
                 this.scope.page.pending.set(this, undefined);
             }
         }
@@ -562,11 +613,15 @@ export abstract class Field extends FieldBase {
         // In the next control, nothing but its question would tell that the value hides that of another user.
         const asks = this.question === CHANGED;
         const hides = competes(this.#state) && !asks;
-        if (this.scope.source.removed() || hides && own !== undefined) {
+        if (this.scope.source.removed() || (hides && own !== undefined)) {
             return value;
         }
-        return { ...asks ? this.detached(this.text) : value, key: this.key(), context: hides ? undefined : this.context(),
-            competes: asks || undefined };
+        return {
+            ...(asks ? this.detached(this.text) : value),
+            key: this.key(),
+            context: hides ? undefined : this.context(),
+            competes: asks || undefined,
+        };
     }
 
     /**
@@ -576,7 +631,12 @@ export abstract class Field extends FieldBase {
      */
     recall(sent: Omit<Sent, "text" | "chosen">, isAlone = true): boolean {
         const slot = this.slot()!;
-        const text = this.string ? undefined : textFor(this.controls.filter((each): each is Control => "validity" in each), withValue(slot, sent.value));
+        const text = this.string
+            ? undefined
+            : textFor(
+                  this.controls.filter((each): each is Control => "validity" in each),
+                  withValue(slot, sent.value),
+              );
         if (slot.fixed || this.group?.isHidden || !this.canShow(text ?? "")) {
             return false;
         }
@@ -617,8 +677,10 @@ export abstract class Field extends FieldBase {
             const problem = entry.kind === "held" && entry.problem !== BLOCKED ? entry.problem : undefined;
             const cause = slot && !scope.source.removed() ? "reasonFormEnded" : undefined;
             const unreadable = this.#keys ? { control: this.element!, value: this.kept() } : undefined;
-            scope.page.unsaved.interrupt({ ...this.#keptText(), cause, problem, element, seen, unreadable, dialog: this.findDialog() },
-                () => this.clearUnreadable());
+            scope.page.unsaved.interrupt(
+                { ...this.#keptText(), cause, problem, element, seen, unreadable, dialog: this.findDialog() },
+                () => this.clearUnreadable(),
+            );
         }
         // The next binding can be for another record.
         undoOf(this.element)?.clear();

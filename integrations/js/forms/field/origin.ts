@@ -10,7 +10,9 @@ export function wordsOf(value: unknown, controls: readonly Control[], slot: Slot
     if (Array.isArray(value)) {
         return value.map((each) => wordsOf(each, controls, slot)).join(", ");
     }
-    return typeof value === "boolean" ? value : choiceIn(controls, String(value)) || textOf(controls[0], withValue(slot, value));
+    return typeof value === "boolean"
+        ? value
+        : choiceIn(controls, String(value)) || textOf(controls[0], withValue(slot, value));
 }
 
 /** Describes the text of some controls, in which each chosen value has a line. */

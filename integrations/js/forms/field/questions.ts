@@ -7,7 +7,16 @@ import { competes, type Doubt, type EntryState, type Findings, type Unnoticed } 
 import { mergeWords } from "../model/merge.js";
 import { DISCARD, KEEP_BOTH, ROW_DISPLACED, SAVE } from "../model/problems.js";
 import type { Slot } from "../model/sources.js";
-import { hasPartialYear, isTyping, kindOf, plainDigits, separatorIn, separatorOf, type Control, type Parsed } from "../model/values.js";
+import {
+    hasPartialYear,
+    isTyping,
+    kindOf,
+    plainDigits,
+    separatorIn,
+    separatorOf,
+    type Control,
+    type Parsed,
+} from "../model/values.js";
 import type { Answer, Problem } from "../options.js";
 import type { Scope } from "../scope.js";
 import { wordsOf } from "./origin.js";
@@ -24,28 +33,43 @@ export interface Input {
 function yearDoubt({ slot, parsed, control }: Input): Doubt | undefined {
     const year = "value" in parsed && hasPartialYear(parsed.value, control, slot) && String(parsed.value).slice(0, 4);
     return year && !String(slot.get()).startsWith(year)
-        ? { problem: formProblem("year", "formYear", String(Number(year))), readings: [] } : undefined;
+        ? { problem: formProblem("year", "formYear", String(Number(year))), readings: [] }
+        : undefined;
 }
 
 function numberDoubt({ slot, text, control }: Input): Doubt | undefined {
     const [typed, whole, mark, digits = ""] = /^([+-]?[1-9]\d{0,2})([.,])(\d{3})$/.exec(plainDigits(text)) ?? [];
     const { type, format } = kindOf(control, slot);
     const isInteger = format === "integer";
-    if (!typed || !control || !isTyping(control) || control.type === "number" || type !== "number" && format !== "decimal" && !isInteger) {
+    if (
+        !typed ||
+        !control ||
+        !isTyping(control) ||
+        control.type === "number" ||
+        (type !== "number" && format !== "decimal" && !isInteger)
+    ) {
         return undefined;
     }
     const separator = separatorOf(control);
-    if (mark === separator && (isInteger
-        ? digits !== "000" : mark === separatorIn(control.ownerDocument.defaultView?.navigator.language))) {
+    if (
+        mark === separator &&
+        (isInteger ? digits !== "000" : mark === separatorIn(control.ownerDocument.defaultView?.navigator.language))
+    ) {
         return undefined;
     }
     const decimal = `${whole}${separator}${digits}`;
     // With three decimals, the label and the saved text would have two meanings themselves. Only the label
     // gets a fourth one, because a field may limit their number.
     const label = digits.endsWith("0") ? decimal.replace(/[.,]000$|0+$/, "") : `${decimal}0`;
-    const both = [{ label, text: digits.endsWith("0") ? label : decimal }, { label: `${whole}${digits}`, text: `${whole}${digits}` }];
+    const both = [
+        { label, text: digits.endsWith("0") ? label : decimal },
+        { label: `${whole}${digits}`, text: `${whole}${digits}` },
+    ];
     const readings = mark === separator ? both : both.toReversed();
-    return { problem: formProblem("ambiguous", "formMeanings", typed, ...readings.map((each) => each.label)), readings };
+    return {
+        problem: formProblem("ambiguous", "formMeanings", typed, ...readings.map((each) => each.label)),
+        readings,
+    };
 }
 
 /** Returns why a typed value may not be what the user means. */
@@ -58,7 +82,12 @@ export const doubtOf = (input: Input): Doubt | undefined => yearDoubt(input) ?? 
  */
 export function merge({ text, control }: Input, { seen, stored }: EntryState, joins = false): string | undefined {
     const [base] = seen;
-    if (control?.localName !== "textarea" || seen.length !== 1 || typeof base !== "string" || typeof stored !== "string") {
+    if (
+        control?.localName !== "textarea" ||
+        seen.length !== 1 ||
+        typeof base !== "string" ||
+        typeof stored !== "string"
+    ) {
         return undefined;
     }
     const merged = mergeWords(base, text, stored, joins);
@@ -70,7 +99,7 @@ export function merge({ text, control }: Input, { seen, stored }: EntryState, jo
 export function findingsOf(input: Input, state: EntryState): Findings {
     const { parsed } = input;
     const doubt = doubtOf(input);
-    const replaces = doubt !== undefined || "value" in parsed && !sameJson(parsed.value, state.stored);
+    const replaces = doubt !== undefined || ("value" in parsed && !sameJson(parsed.value, state.stored));
     return { doubt, replaces, merged: replaces && competes(state) ? merge(input, state) : undefined };
 }
 
@@ -78,9 +107,12 @@ export function findingsOf(input: Input, state: EntryState): Findings {
 export function conflictOf(controls: readonly Element[], slot: Slot, unnoticed: Unnoticed | undefined): Problem {
     const words = controls.some(isSecret) ? "•••" : String(wordsOf(slot.get(), controls as Control[], slot));
     if (unnoticed === "row") {
-        return words === "" || typeof slot.get() === "boolean" ? ROW_DISPLACED : formProblem("changed", "formValueDisplaced", words);
+        return words === "" || typeof slot.get() === "boolean"
+            ? ROW_DISPLACED
+            : formProblem("changed", "formValueDisplaced", words);
     }
-    return words === "" ? formProblem("changed", unnoticed ? "formJustEmptied" : "formEmptied")
+    return words === ""
+        ? formProblem("changed", unnoticed ? "formJustEmptied" : "formEmptied")
         : formProblem("changed", unnoticed ? "formJustChanged" : "formChanged", words);
 }
 
@@ -91,12 +123,21 @@ export function conflictOf(controls: readonly Element[], slot: Slot, unnoticed: 
  * @param both returns the latter if there is one. It is asked again, because components keep answers whose labels stay
  */
 export function answersTo(
-    doubt: Doubt | undefined, scope: Scope, save: (text?: string) => void, discard: () => void, both?: () => string | undefined,
-        accept = SAVE,
+    doubt: Doubt | undefined,
+    scope: Scope,
+    save: (text?: string) => void,
+    discard: () => void,
+    both?: () => string | undefined,
+    accept = SAVE,
 ): Answer[] {
     if (doubt?.readings.length) {
         return doubt.readings.map(({ label, text }) => ({ label, choose: () => save(text) }));
     }
-    const answers = [{ label: scope.describe(accept), choose: () => save() }, { label: scope.describe(DISCARD), choose: discard }];
-    return both?.() ? [...answers, { label: scope.describe(KEEP_BOTH), choose: () => void (both() && save(both())) }] : answers;
+    const answers = [
+        { label: scope.describe(accept), choose: () => save() },
+        { label: scope.describe(DISCARD), choose: discard },
+    ];
+    return both?.()
+        ? [...answers, { label: scope.describe(KEEP_BOTH), choose: () => void (both() && save(both())) }]
+        : answers;
 }

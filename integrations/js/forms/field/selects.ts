@@ -8,6 +8,7 @@ export function offersNoNumber(control: Control, slot: Slot): boolean {
     }
     const { type, format } = kindOf(control, slot);
     const values = Array.from(control.options, ({ value }) => value.replaceAll(",", "").trim()).filter(Boolean);
-    const storesNumbers = type === "number" || slot.elementType === "number" || format === "integer" || format === "decimal";
+    const storesNumbers =
+        type === "number" || slot.elementType === "number" || format === "integer" || format === "decimal";
     return storesNumbers && values.length > 0 && values.every((value) => Number.isNaN(Number(value)));
 }

@@ -34,7 +34,10 @@ export type FieldState = Omit<BoundField, "setValue" | "onFocus" | "controlRef">
 /* A control must not replace a handle or a node by its value. */
 function fits(slot: Slot | undefined): boolean {
     const value = slot?.get();
-    return slot?.type !== "handle" && (isNode(value) ? Array.isArray(value) : !isObject(value) || value.type !== "__fluid_handle__");
+    return (
+        slot?.type !== "handle" &&
+        (isNode(value) ? Array.isArray(value) : !isObject(value) || value.type !== "__fluid_handle__")
+    );
 }
 
 /** Whether the present event is a choice, such as that of a suggested value. */
@@ -71,7 +74,11 @@ class ValueField extends Field {
     #present: { readonly value: unknown } | undefined;
     #givenAt = presentMoment();
 
-    constructor(scope: Scope, name: string, private readonly changed: () => void) {
+    constructor(
+        scope: Scope,
+        name: string,
+        private readonly changed: () => void,
+    ) {
         super(scope, name);
     }
 
@@ -92,16 +99,21 @@ class ValueField extends Field {
     /* Without a control, a value from an earlier binding belongs to a group that the user can see, and whose form edits its node. */
     protected override findGroup(): Group | undefined {
         const { page, source } = this.scope;
-        const ofNode = () => page.groups.all.find((group) => group.form.source.value === source.value && !group.isHidden);
-        return this.place ? super.findGroup() : this.#groupOfChoice ?? (this.#resumed && this.typed ? ofNode() : undefined);
+        const ofNode = () =>
+            page.groups.all.find((group) => group.form.source.value === source.value && !group.isHidden);
+        return this.place
+            ? super.findGroup()
+            : (this.#groupOfChoice ?? (this.#resumed && this.typed ? ofNode() : undefined));
     }
 
     /* A component need not report its control, and the options of a combobox can be anywhere in the page. */
     #groupOfEvent(): Group | undefined {
         const { groups } = this.scope.page;
         const target = currentEvent()?.target as Element | undefined;
-        return target?.nodeType !== 1 ? undefined
-            : groups.of(target) ?? groups.of(target.ownerDocument.querySelector("[role=combobox][aria-expanded=true]") ?? undefined);
+        return target?.nodeType !== 1
+            ? undefined
+            : (groups.of(target) ??
+                  groups.of(target.ownerDocument.querySelector("[role=combobox][aria-expanded=true]") ?? undefined));
     }
 
     override detached(text: string): Kept {
@@ -115,9 +127,15 @@ class ValueField extends Field {
     }
 
     override get text(): string {
-        const input = this.input instanceof Date && !this.control ? this.#converted(this.input)?.value ?? this.input : this.input;
-        return this.#replaced ? this.#latest!.text : typeof input === "string"
-            ? input : this.control?.value ?? (Array.isArray(input) ? input.join("\n") : String(input ?? ""));
+        const input =
+            this.input instanceof Date && !this.control
+                ? (this.#converted(this.input)?.value ?? this.input)
+                : this.input;
+        return this.#replaced
+            ? this.#latest!.text
+            : typeof input === "string"
+              ? input
+              : (this.control?.value ?? (Array.isArray(input) ? input.join("\n") : String(input ?? "")));
     }
 
     override set text(text: string) {
@@ -125,7 +143,12 @@ class ValueField extends Field {
         // What a component has chosen need not be a string.
         if (this.control || text !== this.text) {
             const type = this.slot()?.type;
-            this.input = type === "array" ? text.split("\n").filter(Boolean) : type === "boolean" ? booleanOf(text) ?? text : text;
+            this.input =
+                type === "array"
+                    ? text.split("\n").filter(Boolean)
+                    : type === "boolean"
+                      ? (booleanOf(text) ?? text)
+                      : text;
         }
     }
 
@@ -147,13 +170,19 @@ class ValueField extends Field {
             guard(element);
             visit.area.addEventListener("keydown", (event) => this.keyPressed(event), visit.signalled);
             if (isTyping(element)) {
-                element.addEventListener("input", () => this.#awaitText(element), { ...visit.signalled, capture: true });
+                element.addEventListener("input", () => this.#awaitText(element), {
+                    ...visit.signalled,
+                    capture: true,
+                });
                 visit.signalled.signal?.addEventListener("abort", () => this.#endWait(element));
                 if (element.type === "number") {
                     element.addEventListener("input", () => this.#followEmpty(element), visit.signalled);
                 } else if (isDate(element)) {
-                    element.addEventListener("keyup", (event) => editsDate(event as KeyboardEvent) && this.#followEmpty(element),
-                        visit.signalled);
+                    element.addEventListener(
+                        "keyup",
+                        (event) => editsDate(event as KeyboardEvent) && this.#followEmpty(element),
+                        visit.signalled,
+                    );
                 }
             }
         }
@@ -221,11 +250,18 @@ class ValueField extends Field {
     override close(): void {
         this.#noteUnreadable();
         if (this.#awaited) {
-            this.scope.page.unsaved.interrupt({ ...this.#awaited.value, cause: "reasonFormEnded", dialog: this.findDialog() });
+            this.scope.page.unsaved.interrupt({
+                ...this.#awaited.value,
+                cause: "reasonFormEnded",
+                dialog: this.findDialog(),
+            });
         }
         this.#waitFor("");
-        this.#replaced = this.typed && this.#latest !== undefined && this.control !== undefined
-            && this.control.value !== this.#latest.value;
+        this.#replaced =
+            this.typed &&
+            this.#latest !== undefined &&
+            this.control !== undefined &&
+            this.control.value !== this.#latest.value;
         super.close();
     }
 
@@ -245,12 +281,19 @@ class ValueField extends Field {
     /* Returns the input or segment into which the user has typed a value. The one with the focus can belong to another field. */
     #sourceOf(value: unknown): HTMLElement | undefined {
         const active = activeElement();
-        if (!active || Array.isArray(value) || typeof value === "boolean" || isChoosing()
-            || !(isTyping(active) ? !active.readOnly : segmentsOf(active))) {
+        if (
+            !active ||
+            Array.isArray(value) ||
+            typeof value === "boolean" ||
+            isChoosing() ||
+            !(isTyping(active) ? !active.readOnly : segmentsOf(active))
+        ) {
             return undefined;
         }
         const hasEvent = /input|change|key|paste|cut|composition/i.test(currentEvent()?.type ?? "");
-        return this.focused || hasEvent || active === this.control || (active as Control).value === String(value) ? active : undefined;
+        return this.focused || hasEvent || active === this.control || (active as Control).value === String(value)
+            ? active
+            : undefined;
     }
 
     #converted(value: unknown): { readonly value: unknown } | undefined {
@@ -262,14 +305,19 @@ class ValueField extends Field {
     /** Some components also report the value that they were given. */
     isEcho(value: unknown, source?: HTMLElement): boolean {
         const type = currentEvent()?.type ?? "";
-        const isInput = source && (/input/i.test(type) || (source as Control).value === value && value !== this.shown);
-        if (isInput || this.typed && /key|change|blur|focus|submit/.test(type)) {
+        const isInput =
+            source && (/input/i.test(type) || ((source as Control).value === value && value !== this.shown));
+        if (isInput || (this.typed && /key|change|blur|focus|submit/.test(type))) {
             return false;
         }
         const given = this.typed ? this.entered() : { value: snapshot(this.slot()?.get()) };
         // The decimal "12.50" comes back as 12.5.
-        return given !== undefined && (sameJson(this.#converted(value), given) || value === given.value
-            || typeof given.value === "string" && given.value !== "" && Number(given.value) === value);
+        return (
+            given !== undefined &&
+            (sameJson(this.#converted(value), given) ||
+                value === given.value ||
+                (typeof given.value === "string" && given.value !== "" && Number(given.value) === value))
+        );
     }
 
     /** Whether a value that the component passes now can be one that the user has entered. */
@@ -283,7 +331,10 @@ class ValueField extends Field {
         // A password manager fills an input that has no focus.
         this.checkSecret(target?.localName === "input" && target.value === value ? [target] : []);
         // A component can pass its value again for the key that has raised a question, which is no answer.
-        if (this.question && JSON.stringify(value) === JSON.stringify(this.input) || !isChoosing() && this.isEcho(value, source)) {
+        if (
+            (this.question && JSON.stringify(value) === JSON.stringify(this.input)) ||
+            (!isChoosing() && this.isEcho(value, source))
+        ) {
             return this.#waitFor("");
         }
         if (this.expectsValue) {
@@ -319,7 +370,11 @@ class ValueField extends Field {
 
     #isInvalidText(value: unknown): boolean {
         const slot = this.slot();
-        return slot !== undefined && (value == null || typeof value === "string") && "problem" in parseValue(value, undefined, slot);
+        return (
+            slot !== undefined &&
+            (value == null || typeof value === "string") &&
+            "problem" in parseValue(value, undefined, slot)
+        );
     }
 
     protected override parse(slot: Slot): Parsed | undefined {
@@ -339,7 +394,8 @@ class ValueField extends Field {
         // An incomplete date or number has the same value as an empty control.
         const incomplete = control?.validity.badInput === true && (input ?? "") === "";
         return input === this.shown && !incomplete && !(control && isDate(control) && control.value !== input)
-            ? undefined : parseValue(input, control, slot);
+            ? undefined
+            : parseValue(input, control, slot);
     }
 
     protected override accepts(slot: Slot | undefined): boolean {
@@ -402,7 +458,10 @@ export class SingleField extends Scope {
         if (typeof options.name !== "string" || !this.source.slot(options.name)) {
             throw invalidArgument(`name must be a field of the node, was ${String(options.name)}`);
         }
-        this.store = storeOf((listener) => this.#subscribe(() => listener()), () => this.#read());
+        this.store = storeOf(
+            (listener) => this.#subscribe(() => listener()),
+            () => this.#read(),
+        );
     }
 
     /** Passes on a value of the control. */
@@ -416,8 +475,10 @@ export class SingleField extends Scope {
         }
         if (!this.#hasWarned && !field.isEcho(value)) {
             this.#hasWarned = true;
-            console.warn(`Thalweg ignores a value for "${this.#name}" that no user has entered. `
-                + "To store one, assign it to the node, or pass userOnly: false.");
+            console.warn(
+                `Thalweg ignores a value for "${this.#name}" that no user has entered. ` +
+                    "To store one, assign it to the node, or pass userOnly: false.",
+            );
         }
         return true;
     }
@@ -443,8 +504,11 @@ export class SingleField extends Scope {
         }
         if (control !== this.#marked?.control || comments !== this.#marked?.comments) {
             this.#marked?.end();
-            const edited = { node: this.source.value, field: this.#name,
-                offer: offerOf.bind(undefined, this.#field!, [], (value, slot) => parseValue(value, undefined, slot)) };
+            const edited = {
+                node: this.source.value,
+                field: this.#name,
+                offer: offerOf.bind(undefined, this.#field!, [], (value, slot) => parseValue(value, undefined, slot)),
+            };
             this.#marked = control && { control, comments, end: markThreads([control], edited, comments) };
             if (control) {
                 announce(control);
@@ -473,10 +537,14 @@ export class SingleField extends Scope {
     #subscribe(listener: () => void): () => void {
         if (this.#listeners.add(listener).size === 1) {
             if (!fits(this.source.slot(this.#name))) {
-                console.warn(`Thalweg cannot bind "${this.#name}" as a single field, because it has a node or a handle. `
-                    + "Bind a SharedString with useInput.");
+                console.warn(
+                    `Thalweg cannot bind "${this.#name}" as a single field, because it has a node or a handle. ` +
+                        "Bind a SharedString with useInput.",
+                );
             }
-            const field = this.#field = new ValueField(this, this.#name, () => [...this.#listeners].forEach((each) => each()));
+            const field = (this.#field = new ValueField(this, this.#name, () =>
+                [...this.#listeners].forEach((each) => each()),
+            ));
             this.#unwatch = this.source.watch(this.#name, () => field.refresh());
             field.refresh();
             this.page.add(field);
@@ -499,13 +567,19 @@ export class SingleField extends Scope {
 }
 
 /** Returns the previous binding with the functions of new options, or a new binding if they name another field. */
-export function fieldFor(options: FieldOptions | null | undefined, previous: SingleField | undefined): SingleField | undefined {
+export function fieldFor(
+    options: FieldOptions | null | undefined,
+    previous: SingleField | undefined,
+): SingleField | undefined {
     const before = previous?.options as FieldOptions | undefined;
     if (!options) {
         return undefined;
     }
-    if (before && !before.editable === !options.editable
-        && (["value", "container", "name", "part"] as const).every((name) => before[name] === options[name])) {
+    if (
+        before &&
+        !before.editable === !options.editable &&
+        (["value", "container", "name", "part"] as const).every((name) => before[name] === options[name])
+    ) {
         Object.assign(before, options);
         return previous;
     }

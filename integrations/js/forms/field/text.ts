@@ -63,19 +63,28 @@ export class TextControl {
         private readonly edit: (edit: () => void) => boolean,
         typedOn: () => void,
     ) {
-        this.#binding = new TextBinding(text, {
-            dom: control,
-            changed: (changes) => this.#held || changeValues([control], () => this.#show(changes)),
-            selection: () => ({ anchor: control.selectionStart ?? 0, head: control.selectionEnd ?? 0 }),
-            select: (position) => control.setSelectionRange(position, position),
-        }, (collaborative, own) => new UndoSteps(collaborative, [own]));
+        this.#binding = new TextBinding(
+            text,
+            {
+                dom: control,
+                changed: (changes) => this.#held || changeValues([control], () => this.#show(changes)),
+                selection: () => ({ anchor: control.selectionStart ?? 0, head: control.selectionEnd ?? 0 }),
+                select: (position) => control.setSelectionRange(position, position),
+            },
+            (collaborative, own) => new UndoSteps(collaborative, [own]),
+        );
         this.#load();
         // The text can have the pending edits of an earlier page.
         this.#follow(false);
         const element: HTMLElement = control;
         const { signal } = this.#closed;
-        element.addEventListener("input", () => isUpdating(control) || (this.#held ? typedOn() : this.#write()), { signal });
-        signal.addEventListener("abort", this.#binding.text.on("changed", ({ local }) => this.#follow(local)));
+        element.addEventListener("input", () => isUpdating(control) || (this.#held ? typedOn() : this.#write()), {
+            signal,
+        });
+        signal.addEventListener(
+            "abort",
+            this.#binding.text.on("changed", ({ local }) => this.#follow(local)),
+        );
         // The browser's own undo would also take back what others have typed.
         for (const type of ["beforeinput", "keydown"] as const) {
             element.addEventListener(type, (event) => this.#revert(event), { signal, capture: true });
@@ -109,7 +118,9 @@ export class TextControl {
     hold(text = this.#latest.text): void {
         if (!this.#held) {
             this.#held = { base: this.#stored, isOvertaken: false };
-            this.#keepingCaret(this.#latest.caret, () => changeValues([this.control], () => (this.control.value = this.#visible(text))));
+            this.#keepingCaret(this.#latest.caret, () =>
+                changeValues([this.control], () => (this.control.value = this.#visible(text))),
+            );
         }
     }
 
@@ -123,7 +134,11 @@ export class TextControl {
         const edits = changedWords(stored, merged ?? stored).flatMap(({ from, to, text }): Edit[] => {
             const retain = from - position;
             position = to;
-            return [{ retain }, ...text ? [{ insert: cleanText(text) }] : [], ...to > from ? [{ delete: to - from }] : []];
+            return [
+                { retain },
+                ...(text ? [{ insert: cleanText(text) }] : []),
+                ...(to > from ? [{ delete: to - from }] : []),
+            ];
         });
         this.#held = undefined;
         let isWritten = merged !== undefined;
@@ -144,7 +159,12 @@ export class TextControl {
     }
 
     #load(): void {
-        this.#shown = this.#visible(this.#binding.load().map((edit) => ("insert" in edit ? edit.insert : "")).join(""));
+        this.#shown = this.#visible(
+            this.#binding
+                .load()
+                .map((edit) => ("insert" in edit ? edit.insert : ""))
+                .join(""),
+        );
         if (this.control.value !== this.#shown) {
             changeValues([this.control], () => (this.control.value = this.#shown));
         }
@@ -154,18 +174,29 @@ export class TextControl {
     #show(changes: readonly (readonly Edit[])[]): void {
         const { control } = this;
         const { value: before, selectionDirection, scrollTop, scrollLeft } = control;
-        let { value, selectionStart: start, selectionEnd: end } = control as TextElement & { selectionStart: number; selectionEnd: number };
+        let {
+            value,
+            selectionStart: start,
+            selectionEnd: end,
+        } = control as TextElement & { selectionStart: number; selectionEnd: number };
         for (const edits of changes) {
             let position = 0;
-            value = edits.map((edit) => {
-                const passed = value.slice(position, position += consumed(edit));
-                return "retain" in edit ? passed : "insert" in edit ? this.#visible(edit.insert) : "";
-            }).join("") + value.slice(position);
+            value =
+                edits
+                    .map((edit) => {
+                        const passed = value.slice(position, (position += consumed(edit)));
+                        return "retain" in edit ? passed : "insert" in edit ? this.#visible(edit.insert) : "";
+                    })
+                    .join("") + value.slice(position);
             start = transformPosition(start, edits, start < end);
             end = transformPosition(end, edits, false);
         }
         const common = commonEnds(before, value, value.length);
-        control.setRangeText(value.slice(common.start, value.length - common.end), common.start, before.length - common.end);
+        control.setRangeText(
+            value.slice(common.start, value.length - common.end),
+            common.start,
+            before.length - common.end,
+        );
         this.#shown = control.value;
         // Safari gives the focus to a control whose selection is set.
         if (control.matches(":focus")) {
@@ -184,7 +215,11 @@ export class TextControl {
             this.control.setRangeText(insert, start, start + typed.length, "end");
         }
         this.#shown = this.control.value;
-        const edits: Edit[] = [{ retain: start }, ...(insert ? [{ insert }] : []), ...(deleted > 0 ? [{ delete: deleted }] : [])];
+        const edits: Edit[] = [
+            { retain: start },
+            ...(insert ? [{ insert }] : []),
+            ...(deleted > 0 ? [{ delete: deleted }] : []),
+        ];
         if (edits.length > 1 && !this.edit(() => this.#binding.apply(edits))) {
             this.#load();
         }

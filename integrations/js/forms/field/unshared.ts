@@ -21,8 +21,11 @@ export class UnsharedControls {
             this.#notes.set(control, note);
             note.show(UNSHARED, this.form);
             setEnabled(control, false);
-            console.warn("Thalweg does not share card data and one-time codes. "
-                + "Give this control data-unbound, or data-thalweg-bound to share it.", control);
+            console.warn(
+                "Thalweg does not share card data and one-time codes. " +
+                    "Give this control data-unbound, or data-thalweg-bound to share it.",
+                control,
+            );
         }
     }
 }

@@ -179,11 +179,18 @@ const to = (state: EntryState, entry: Entry, ...effects: Effect[]): Transition =
 const isBlank = (value: unknown) => value === false || String((value as string | undefined) ?? "") === "";
 
 export const INITIAL: EntryState = {
-    entry: STORED, enabled: true, stored: undefined, seen: [], seenBefore: [], own: undefined, missing: false,
+    entry: STORED,
+    enabled: true,
+    stored: undefined,
+    seen: [],
+    seenBefore: [],
+    own: undefined,
+    missing: false,
 };
 
 /** Whether nothing keeps the entered value from being written, once the user has finished it or pressed its Save button. */
-export const isWritable = ({ entry, enabled }: EntryState): boolean => enabled && (entry.kind === "editing" || entry.kind === "staged");
+export const isWritable = ({ entry, enabled }: EntryState): boolean =>
+    enabled && (entry.kind === "editing" || entry.kind === "staged");
 
 /** Whether the stored value is one that the controls have not shown. */
 export const isOutdated = ({ seen, stored }: EntryState): boolean => !seen.some((each) => sameJson(each, stored));
@@ -218,13 +225,23 @@ export const isRefused = ({ entry, enabled }: EntryState): boolean =>
 
 /** Whether the stored number is the user's latest one with fewer decimals. */
 export function isRounded({ entry, written, stored }: EntryState): boolean {
-    const decimalsOf = (value: unknown) => /^-?\d+(?:\.(\d+))?$/.exec(String(value))?.map((digits = "") => digits.length)[1] ?? NaN;
+    const decimalsOf = (value: unknown) =>
+        /^-?\d+(?:\.(\d+))?$/.exec(String(value))?.map((digits = "") => digits.length)[1] ?? NaN;
     const difference = Math.abs(Number(written) - Number(stored));
-    return entry.kind === "stored" && decimalsOf(written) > decimalsOf(stored) && difference > 0 && difference < 10 ** -decimalsOf(stored);
+    return (
+        entry.kind === "stored" &&
+        decimalsOf(written) > decimalsOf(stored) &&
+        difference > 0 &&
+        difference < 10 ** -decimalsOf(stored)
+    );
 }
 
 /** Returns the stored choices of a list with the changes that a user has made to the earlier ones. */
-export function withChanges(stored: readonly string[], earlier: readonly string[], chosen: readonly string[]): string[] {
+export function withChanges(
+    stored: readonly string[],
+    earlier: readonly string[],
+    chosen: readonly string[],
+): string[] {
     const kept = stored.filter((each) => chosen.includes(each) || !earlier.includes(each));
     return [...new Set([...kept, ...chosen.filter((each) => !earlier.includes(each))])];
 }
@@ -232,7 +249,9 @@ export function withChanges(stored: readonly string[], earlier: readonly string[
 /* Writing a list would take back the choices of others, so the controls show only the user's differences from what they had seen. */
 function addedUp(stored: unknown, [seen]: readonly unknown[], text: string): string {
     const earlier = Array.isArray(seen) ? seen.map(String) : [];
-    return Array.isArray(stored) ? withChanges(stored.map(String), earlier, text.split("\n")).filter(Boolean).join("\n") : text;
+    return Array.isArray(stored)
+        ? withChanges(stored.map(String), earlier, text.split("\n")).filter(Boolean).join("\n")
+        : text;
 }
 
 /** Returns the state after an event, and what the field has to do. */
@@ -264,13 +283,19 @@ export function next(state: EntryState, event: EntryEvent): Transition {
             return to(state, event.problem ? held(event.problem) : STORED);
         case "chosen":
             // The choice stays until the user has filled in the rest of its object.
-            return to({ ...state, own: undefined },
-                event.problem === INCOMPLETE ? held(INCOMPLETE) : { kind: "stored", notice: event.problem });
+            return to(
+                { ...state, own: undefined },
+                event.problem === INCOMPLETE ? held(INCOMPLETE) : { kind: "stored", notice: event.problem },
+            );
         case "restore":
             return restore({ ...state, seen: event.seen }, event.problem);
         case "notice":
-            return to(state, entry.kind === "held"
-                ? held(questionOf(state) ?? event.problem ?? entry.problem) : { ...entry, notice: event.problem });
+            return to(
+                state,
+                entry.kind === "held"
+                    ? held(questionOf(state) ?? event.problem ?? entry.problem)
+                    : { ...entry, notice: event.problem },
+            );
         case "rights":
             return changeRights(state, event.enabled);
         case "read":
@@ -288,17 +313,35 @@ function followControls(state: EntryState, event: ControlEvent): Transition {
     const { scripted, grouped } = state;
     switch (event.type) {
         case "script":
-            return event.meaning === "value" ? takeScripted(state, event.text)
-                : [{ ...state, scripted: event.meaning === "forSave" ? { text: event.text, use: "save" } : { text: event.text } }, []];
+            return event.meaning === "value"
+                ? takeScripted(state, event.text)
+                : [
+                      {
+                          ...state,
+                          scripted:
+                              event.meaning === "forSave" ? { text: event.text, use: "save" } : { text: event.text },
+                      },
+                      [],
+                  ];
         case "optionLost":
             return takeScripted({ ...state, option: "lost" }, event.text);
         case "shown": {
             // A mask may format the same value again.
             const keepsText = !event.changed && scripted?.use !== "ask" && !grouped;
-            return [{ ...state, choices: event.choices, option: undefined, scripted: keepsText ? scripted : undefined }, []];
+            return [
+                { ...state, choices: event.choices, option: undefined, scripted: keepsText ? scripted : undefined },
+                [],
+            ];
         }
         case "picked":
-            return [{ ...state, choices: undefined, option: event.reportsLoss && state.option === "lost" ? "emptied" : undefined }, []];
+            return [
+                {
+                    ...state,
+                    choices: undefined,
+                    option: event.reportsLoss && state.option === "lost" ? "emptied" : undefined,
+                },
+                [],
+            ];
         case "input":
             return [{ ...state, scripted: scripted?.use ? undefined : scripted }, []];
     }
@@ -306,13 +349,17 @@ function followControls(state: EntryState, event: ControlEvent): Transition {
 
 /* In a group, the value of a script counts as entered, as in a form that is submitted. Otherwise the user is asked about it. */
 function takeScripted(state: EntryState, text: string): Transition {
-    return state.grouped ? type({ ...state, choices: undefined, scripted: { text } }, {})
+    return state.grouped
+        ? type({ ...state, choices: undefined, scripted: { text } }, {})
         : to({ ...state, choices: undefined, scripted: { text, use: "ask" } }, held(UNFINISHED));
 }
 
 function escape(state: EntryState): Transition {
     const scripted = state.scripted?.use === "save" ? undefined : state.scripted;
-    return to({ ...state, own: undefined, choices: undefined, option: undefined, written: undefined, scripted }, STORED);
+    return to(
+        { ...state, own: undefined, choices: undefined, option: undefined, written: undefined, scripted },
+        STORED,
+    );
 }
 
 function restore(state: EntryState, problem: Problem | undefined): Transition {
@@ -324,14 +371,26 @@ function restore(state: EntryState, problem: Problem | undefined): Transition {
 /* A question has shown the other value, which stays visible. The text is not based on it, and cannot be merged any more. */
 function typing(state: EntryState): EntryState {
     const seen = questionOf(state) === CHANGED ? [...state.seen, state.stored] : state.seen;
-    return { ...state, own: undefined, written: undefined, seen,
-        entry: problemIn(state) === CHANGED ? { kind: "editing", notice: CHANGED } : EDITING };
+    return {
+        ...state,
+        own: undefined,
+        written: undefined,
+        seen,
+        entry: problemIn(state) === CHANGED ? { kind: "editing", notice: CHANGED } : EDITING,
+    };
 }
 
 function type(state: EntryState, { rendered, unnoticed }: Omit<Typed, "type">): Transition {
     // The keys replace a held value in the wrong row, too.
-    const begins = state.entry.kind === "stored" || state.entry.kind === "held" && unnoticed === "row";
-    const seen = rendered !== undefined ? [rendered] : !begins || !unnoticed ? [] : unnoticed === "row" ? [UNKNOWN] : state.seenBefore;
+    const begins = state.entry.kind === "stored" || (state.entry.kind === "held" && unnoticed === "row");
+    const seen =
+        rendered !== undefined
+            ? [rendered]
+            : !begins || !unnoticed
+              ? []
+              : unnoticed === "row"
+                ? [UNKNOWN]
+                : state.seenBefore;
     const typed = begins ? { ...typing(state), unnoticed } : typing(state);
     return [seen.length > 0 ? { ...typed, seen } : typed, []];
 }
@@ -367,10 +426,17 @@ function reject(state: EntryState, { problem, sent }: Rejected): Transition {
         // The user may correct another field instead.
         return to({ ...state, seen: sent.seen }, { ...STAGED, notice: problem }, { type: "showText", text: sent.text });
     }
-    if (sent?.text !== undefined && !isTyping && problem && (!sent.chosen || state.missing || problem.code === INVALID_ROW)) {
+    if (
+        sent?.text !== undefined &&
+        !isTyping &&
+        problem &&
+        (!sent.chosen || state.missing || problem.code === INVALID_ROW)
+    ) {
         const own = Array.isArray(state.stored) ? sent.text : state.own;
-        return to({ ...state, seen: sent.seen, own }, held(problem),
-            { type: "showText", text: addedUp(state.stored, sent.seen, sent.text) });
+        return to({ ...state, seen: sent.seen, own }, held(problem), {
+            type: "showText",
+            text: addedUp(state.stored, sent.seen, sent.text),
+        });
     }
     // The value that has come back is not the work of another user.
     const seen = isTyping && sent ? [...state.seen, ...sent.seen] : state.seen;
@@ -383,22 +449,30 @@ function rejectLate(state: EntryState, text: string): Transition {
         return [state, []];
     }
     const show: Effect = { type: "showText", text };
-    return state.grouped ? to(state, competes(state) ? held(CHANGED) : STAGED, show) : to(state, EDITING, show, { type: "finish" });
+    return state.grouped
+        ? to(state, competes(state) ? held(CHANGED) : STAGED, show)
+        : to(state, EDITING, show, { type: "finish" });
 }
 
 function finish(state: EntryState, event: Finished): Transition {
     const { entry } = state;
     const action = event.type;
     if (entry.kind === "stored") {
-        return entry.verbatim ? to(state, { ...entry, verbatim: false }, { type: "showStored", changed: false }) : [state, []];
+        return entry.verbatim
+            ? to(state, { ...entry, verbatim: false }, { type: "showStored", changed: false })
+            : [state, []];
     }
     if (entry.kind === "staged") {
         return action === "save" ? askOrWrite(state, { ...event, doubt: undefined }) : [state, []];
     }
-    const writes = entry.kind === "editing" || action === "enter"
-        || action === "save" && (!questionOf(state) || entry.problem === UNFINISHED)
+    const writes =
+        entry.kind === "editing" ||
+        action === "enter" ||
+        (action === "save" && (!questionOf(state) || entry.problem === UNFINISHED)) ||
         // Lists add up.
-        || action === "submit" && !questionOf(state) && (waitsForRow(state) || !competes(state) || Array.isArray(state.stored));
+        (action === "submit" &&
+            !questionOf(state) &&
+            (waitsForRow(state) || !competes(state) || Array.isArray(state.stored)));
     return writes ? askOrWrite(state, event) : [state, []];
 }
 
@@ -416,7 +490,8 @@ function askOrWrite(state: EntryState, { doubt, replaces, merged }: Findings): T
     if (!replaces || !competes(state) || hasAddedUp || questionOf(state) === CHANGED) {
         return [hasAddedUp ? { ...writing, seen: [stored] } : writing, [...reading, write]];
     }
-    return merged === undefined ? to(state, held(CHANGED), ...reading)
+    return merged === undefined
+        ? to(state, held(CHANGED), ...reading)
         : [{ ...writing, seen: [stored] }, [{ type: "showText", text: merged }, write]];
 }
 
@@ -426,10 +501,12 @@ function changeRights(before: EntryState, enabled: boolean): Transition {
     if (!enabled) {
         return to(state, entry.kind === "editing" ? { ...entry, paused: true } : entry);
     }
-    if (before.enabled || entry.kind === "staged" || entry.kind === "held" && entry.problem !== BLOCKED) {
+    if (before.enabled || entry.kind === "staged" || (entry.kind === "held" && entry.problem !== BLOCKED)) {
         return [state, []];
     }
-    return entry.kind === "stored" ? to(state, STORED) : to(state, { kind: "editing", paused: true }, { type: "refocus" });
+    return entry.kind === "stored"
+        ? to(state, STORED)
+        : to(state, { kind: "editing", paused: true }, { type: "refocus" });
 }
 
 /* Keeps a value that is not written apart from what another user stores in its field or object, who may undo that again. */
@@ -437,13 +514,18 @@ function read(before: EntryState, { value, missing, isList, text }: Read): Trans
     const { entry } = before;
     const state = { ...before, stored: value, missing };
     const changed = !sameJson(value, before.stored);
-    const waits = entry.kind === "held" || entry.kind === "editing" && entry.paused === true;
+    const waits = entry.kind === "held" || (entry.kind === "editing" && entry.paused === true);
     let { own } = before;
     if (missing && own !== undefined) {
         // A text counts as typed only if it differs from what was shown.
-        return to({ ...state, own: undefined }, held(INCOMPLETE), { type: "showStored", changed: true }, { type: "showText", text: own });
+        return to(
+            { ...state, own: undefined },
+            held(INCOMPLETE),
+            { type: "showStored", changed: true },
+            { type: "showText", text: own },
+        );
     }
-    if (!missing && (before.missing || changed && waits && own === undefined)) {
+    if (!missing && (before.missing || (changed && waits && own === undefined))) {
         own = waits ? text : undefined;
     } else if (changed && entry.kind === "stored") {
         own = undefined;
@@ -460,7 +542,9 @@ function compare(state: EntryState, { result, changed, pinned, text }: Compared)
     const show: Effect = { type: "showStored", changed };
     switch (entry.kind) {
         case "stored":
-            return entry.verbatim && pinned && !changed ? [current, []] : to(current, { ...entry, verbatim: false }, show);
+            return entry.verbatim && pinned && !changed
+                ? [current, []]
+                : to(current, { ...entry, verbatim: false }, show);
         case "staged":
             return result === "equal" ? to(current, STORED, show) : to(state, competes(state) ? held(CHANGED) : entry);
         case "editing":
@@ -473,8 +557,13 @@ function compare(state: EntryState, { result, changed, pinned, text }: Compared)
             if (entry.problem === CHANGED) {
                 return to(state, competes(state) ? entry : held(UNFINISHED));
             }
-            if (changed && !pinned && !(waitsForRow(state) && Array.isArray(state.stored)) && entry.problem !== UNFINISHED
-                && entry.problem !== INCOMPLETE) {
+            if (
+                changed &&
+                !pinned &&
+                !(waitsForRow(state) && Array.isArray(state.stored)) &&
+                entry.problem !== UNFINISHED &&
+                entry.problem !== INCOMPLETE
+            ) {
                 return to({ ...current, own: undefined }, STORED, { type: "giveBack", text: state.own ?? text }, show);
             }
             // Another user has created the object, perhaps with a value of this field.

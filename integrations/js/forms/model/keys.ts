@@ -21,9 +21,10 @@ const watched = new WeakMap<FormValue, Watched>();
 function start(value: FormValue): Watched {
     const listeners: Watched["listeners"] = new Map();
     const notify = (change?: Change) => {
-        for (const key of change?.changedProperties ?? (typeof change?.key === "string" ? [change.key] : [...listeners.keys()])) {
+        for (const key of change?.changedProperties ??
+            (typeof change?.key === "string" ? [change.key] : [...listeners.keys()])) {
             // A listener can remove others.
-            [...listeners.get(key) ?? []].forEach((listener) => listeners.get(key)?.has(listener) && listener());
+            [...(listeners.get(key) ?? [])].forEach((listener) => listeners.get(key)?.has(listener) && listener());
         }
     };
     return { listeners, unwatch: watch(value, notify, "nodeChanged") };

@@ -38,13 +38,18 @@ export function changedWords(before: string, after: string): Change[] {
     const units = unitsOf(before);
     const offsets = [0];
     units.forEach((unit, index) => offsets.push(offsets[index]! + unit.length));
-    return changesOf(units, unitsOf(after)).map(({ from, to, text }) => ({ from: offsets[from]!, to: offsets[to]!, text }));
+    return changesOf(units, unitsOf(after)).map(({ from, to, text }) => ({
+        from: offsets[from]!,
+        to: offsets[to]!,
+        text,
+    }));
 }
 
 /** Returns the range of the word that a position is in or beside. */
 export function wordAround(text: string, position: number): [number, number] {
-    const word = [...text.matchAll(UNIT)].find(({ index, 0: unit }) =>
-        index <= position && position <= index + unit.length && /[\p{L}\p{N}]/u.test(unit));
+    const word = [...text.matchAll(UNIT)].find(
+        ({ index, 0: unit }) => index <= position && position <= index + unit.length && /[\p{L}\p{N}]/u.test(unit),
+    );
     return word ? [word.index, word.index + word[0].length] : [position, position];
 }
 
@@ -55,7 +60,9 @@ export function wordAround(text: string, position: number): [number, number] {
  */
 export function mergeWords(base: string, mine: string, theirs: string, joins = false): string | undefined {
     const units = unitsOf(base);
-    const changes = [theirs, mine].flatMap((each) => changesOf(units, unitsOf(each))).sort((one, other) => one.from - other.from);
+    const changes = [theirs, mine]
+        .flatMap((each) => changesOf(units, unitsOf(each)))
+        .sort((one, other) => one.from - other.from);
     let merged = "";
     let last: Change | undefined;
     for (const change of changes) {

@@ -30,7 +30,10 @@ export const ROW_DISPLACED = formProblem("changed", "formRowDisplaced");
 export const CHANGED = formProblem("changed", "formEmptied");
 
 /* The questions about the meaning of a text, each with its wording that does not name Enter. */
-const DOUBTS = new Map<unknown, Message["key"]>([["formMeanings", "formWhichMeaning"], ["formYear", "formWhichYear"]]);
+const DOUBTS = new Map<unknown, Message["key"]>([
+    ["formMeanings", "formWhichMeaning"],
+    ["formYear", "formWhichYear"],
+]);
 
 /** Whether a problem asks what the user means by a text. */
 export const isDoubt = (problem: Problem | undefined): boolean => DOUBTS.has(problem && messageOf(problem)?.key);
@@ -46,7 +49,9 @@ export function withoutEnter(problem: Problem): Problem {
 export function problemOf(rejected: Problem & Labelled): Problem {
     const { reason, code, key, unlabelled } = rejected;
     if (!isTechnical(rejected)) {
-        return key === undefined ? { reason, code, ...unlabelled && { unlabelled } } : { reason, code, key, arguments: rejected.arguments };
+        return key === undefined
+            ? { reason, code, ...(unlabelled && { unlabelled }) }
+            : { reason, code, key, arguments: rejected.arguments };
     }
     console.warn(`Thalweg: ${reason}`);
     return formProblem(code, code === "invalid-value" ? "formInvalid" : "formFailed");

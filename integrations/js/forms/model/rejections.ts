@@ -83,13 +83,20 @@ function blamedBy({ problem, path, candidates }: Facts, takenBack: readonly Cand
 export function route(facts: Facts): { readonly outcome: Outcome; readonly actions: readonly Action[] } {
     const { problem, row, waiting, candidates, saves } = facts;
     const reverted = candidates.filter((each) => each.reverted);
-    const isCovered = (by: readonly Candidate[]) => facts.entered.every((edit) => by.some(({ edits }) => edits?.includes(edit)));
+    const isCovered = (by: readonly Candidate[]) =>
+        facts.entered.every((edit) => by.some(({ edits }) => edits?.includes(edit)));
     if (waiting) {
         return { outcome: "shown", actions: [{ type: "wait", work: waiting }] };
     }
     if (row && reverted.length === 0) {
         return row.isCorrected
-            ? { outcome: "corrected", actions: [{ type: "addAgain", row }, { type: "hide", withWork: true, fields: [] }] }
+            ? {
+                  outcome: "corrected",
+                  actions: [
+                      { type: "addAgain", row },
+                      { type: "hide", withWork: true, fields: [] },
+                  ],
+              }
             : { outcome: "shown", actions: [{ type: "refill", row }] };
     }
     const corrected = candidates.filter((each) => each.corrected);
@@ -115,16 +122,22 @@ export function route(facts: Facts): { readonly outcome: Outcome; readonly actio
     const isForgotten = (each: Candidate) => each.reverted && (each.left || each.discarded);
     const shown = [...new Set([...takenBack, ...blamed])];
     // One rejection has all late writes, also those of other batches than the Save.
-    const withWork = groups.length > 0 && problem.code !== LATE_WRITE && !saves.some(({ earlier }) => earlier)
-        || isCovered([...corrected, ...takenBack.filter(({ isString }) => !isString || problem.code === INVALID_ROW)]);
+    const withWork =
+        (groups.length > 0 && problem.code !== LATE_WRITE && !saves.some(({ earlier }) => earlier)) ||
+        isCovered([...corrected, ...takenBack.filter(({ isString }) => !isString || problem.code === INVALID_ROW)]);
     const isShown = groups.length + shown.length > 0;
     return {
         outcome: takenBack.some(({ repeated }) => repeated) ? "repeated" : "shown",
         actions: [
             ...saves.map(({ group }): Action => ({ type: "endSave", group })),
             ...reverted.filter(isForgotten).map(({ field }): Action => ({ type: "forget", field })),
-            ...shown.filter((each) => !isForgotten(each))
-                .map((each): Action => ({ type: each.reverted ? "return" : "notice", field: each.field, problem: problemAt(each) })),
+            ...shown
+                .filter((each) => !isForgotten(each))
+                .map((each): Action => ({
+                    type: each.reverted ? "return" : "notice",
+                    field: each.field,
+                    problem: problemAt(each),
+                })),
             ...groups.map((group): Action => ({ type: "explain", group })),
             isShown ? { type: "hide", withWork, fields: takenBack.map(({ field }) => field) } : { type: "report" },
         ],

@@ -88,11 +88,15 @@ export const isNode = (value: unknown): value is Node => isTreeNode(value);
 /* A field can have the name "constructor". */
 const schemaOf = (node: Node) => (Object.getPrototypeOf(node) as { constructor: Schema }).constructor;
 const member = <T>(members: Readonly<Record<string, T>> | undefined, name: string) =>
-    (members && Object.hasOwn(members, name) ? members[name] : undefined);
+    members && Object.hasOwn(members, name) ? members[name] : undefined;
 
 /** Returns a copy of a stored value. An array node is mutable, and other nodes can be large. */
 export const snapshot = (value: unknown): unknown =>
-    (Array.isArray(value) ? Array.from(value, (each) => (isNode(each) ? null : each)) : isNode(value) ? undefined : value);
+    Array.isArray(value)
+        ? Array.from(value, (each) => (isNode(each) ? null : each))
+        : isNode(value)
+          ? undefined
+          : value;
 
 export const withValue = (slot: Slot, value: unknown): Slot => ({ ...slot, get: () => value ?? undefined });
 
@@ -102,20 +106,31 @@ export function copierOf(value: unknown): () => unknown {
         return () => value;
     }
     const schema = schemaOf(value) as Schema & (new (content: unknown) => unknown);
-    const entries = schema.kind === "object" ? Object.entries(value) : [...(value as unknown as Map<string, unknown>).entries()];
+    const entries =
+        schema.kind === "object" ? Object.entries(value) : [...(value as unknown as Map<string, unknown>).entries()];
     const copiers = entries.map(([key, child]) => [key, copierOf(child)] as const);
-    return () => new schema(schema.kind === "array"
-        ? copiers.map(([, copy]) => copy()) : Object.fromEntries(copiers.map(([key, copy]) => [key, copy()])));
+    return () =>
+        new schema(
+            schema.kind === "array"
+                ? copiers.map(([, copy]) => copy())
+                : Object.fromEntries(copiers.map(([key, copy]) => [key, copy()])),
+        );
 }
 
 /** Returns the type of a place if it has only one, and whether it allows null. */
 function typesOf(declared: unknown): { schema: Schema | undefined; type: string | undefined; nullable: boolean } {
-    const types = [(declared as Schema | undefined)?.allowedTypes ?? declared ?? []].flat()
-        .map((each) => (typeof each === "function" && !("identifier" in each) ? (each as () => Schema)() : each as Schema));
+    const types = [(declared as Schema | undefined)?.allowedTypes ?? declared ?? []]
+        .flat()
+        .map((each) =>
+            typeof each === "function" && !("identifier" in each) ? (each as () => Schema)() : (each as Schema),
+        );
     const others = types.filter(({ identifier }) => identifier !== `${LEAF}null`);
     const schema = others.length === 1 ? others[0] : undefined;
-    return { schema, type: schema?.kind === "leaf" ? schema.identifier!.slice(LEAF.length) : schema?.kind,
-        nullable: others.length < types.length };
+    return {
+        schema,
+        type: schema?.kind === "leaf" ? schema.identifier!.slice(LEAF.length) : schema?.kind,
+        nullable: others.length < types.length,
+    };
 }
 
 /** Returns what an object's schema says about one of its fields. */
@@ -127,25 +142,33 @@ function declarationOf({ info, formats }: Schema, name: string, format: Format |
         elementType: type === "array" ? typesOf(schema!.info).type : undefined,
         elementSchema: type === "array" ? typesOf(schema!.info).schema : undefined,
         format: format ?? member(formats, name),
-        empty: !declared || declared.kind === "optional" ? { value: undefined } : nullable ? { value: null } : undefined,
+        empty:
+            !declared || declared.kind === "optional" ? { value: undefined } : nullable ? { value: null } : undefined,
         fixed: declared?.kind === "identifier",
     };
 }
 
 /** Returns the content of a new object. A required field without an entered value gets that of an empty control. */
 function contentOf(schema: Schema, prefix: string, entered: Entered): Record<string, unknown> {
-    return Object.fromEntries(Object.keys(schema.info ?? {}).flatMap((name) => {
-        const { type, format, empty, fixed } = declarationOf(schema, name, undefined);
-        const nested = type === "object" && (!empty || entered(`${prefix}${name}.`));
-        const blank = new Map<unknown, unknown>([["string", format ? undefined : ""], ["boolean", false], ["array", []],
-            ["map", {}]]).get(type);
-        const found = nested ? { value: contentOf(typesOf(schema.info![name]).schema!, `${prefix}${name}.`, entered) }
-            : entered(prefix + name) ?? empty ?? (blank === undefined || fixed ? undefined : { value: blank });
-        if (!found && !fixed) {
-            throw new IncompleteObject(prefix + name);
-        }
-        return found?.value === undefined ? [] : [[name, found.value]];
-    }));
+    return Object.fromEntries(
+        Object.keys(schema.info ?? {}).flatMap((name) => {
+            const { type, format, empty, fixed } = declarationOf(schema, name, undefined);
+            const nested = type === "object" && (!empty || entered(`${prefix}${name}.`));
+            const blank = new Map<unknown, unknown>([
+                ["string", format ? undefined : ""],
+                ["boolean", false],
+                ["array", []],
+                ["map", {}],
+            ]).get(type);
+            const found = nested
+                ? { value: contentOf(typesOf(schema.info![name]).schema!, `${prefix}${name}.`, entered) }
+                : (entered(prefix + name) ?? empty ?? (blank === undefined || fixed ? undefined : { value: blank }));
+            if (!found && !fixed) {
+                throw new IncompleteObject(prefix + name);
+            }
+            return found?.value === undefined ? [] : [[name, found.value]];
+        }),
+    );
 }
 
 const inside = (schema: Schema | undefined, field: string) => typesOf(member(schema?.info, field)).schema;
@@ -166,8 +189,12 @@ export function rowContent(list: Slot | undefined, entered: Entered): unknown {
     return contentOf(list.elementSchema, "", entered);
 }
 
-const withoutElements = (content: unknown): unknown => (Array.isArray(content) ? []
-    : isObject(content) ? Object.fromEntries(Object.entries(content).map(([name, each]) => [name, withoutElements(each)])) : content);
+const withoutElements = (content: unknown): unknown =>
+    Array.isArray(content)
+        ? []
+        : isObject(content)
+          ? Object.fromEntries(Object.entries(content).map(([name, each]) => [name, withoutElements(each)]))
+          : content;
 
 function addElements(node: unknown, content: unknown): void {
     if (Array.isArray(content)) {
@@ -201,16 +228,19 @@ function missingSlot(node: Node, prefix: string, name: string, format: Format | 
         return UNREACHABLE;
     }
     const full = prefix + name;
-    return member(owner.info, rest.at(-1)!) && {
-        ...declarationOf(owner, rest.at(-1)!, format),
-        missing: true,
-        get: () => undefined,
-        set(value, entered) {
-            // The objects on the way to this field are needed even if they are optional.
-            const given: Entered = (each) => (each === full || each.endsWith(".") && full.startsWith(each) ? { value } : entered?.(each));
-            create(node, key, contentOf(outer!, `${prefix}${key}.`, given));
-        },
-    };
+    return (
+        member(owner.info, rest.at(-1)!) && {
+            ...declarationOf(owner, rest.at(-1)!, format),
+            missing: true,
+            get: () => undefined,
+            set(value, entered) {
+                // The objects on the way to this field are needed even if they are optional.
+                const given: Entered = (each) =>
+                    each === full || (each.endsWith(".") && full.startsWith(each)) ? { value } : entered?.(each);
+                create(node, key, contentOf(outer!, `${prefix}${key}.`, given));
+            },
+        }
+    );
 }
 
 function keySlot(map: Keyed, key: string, type: string | undefined, format: Format | undefined): Slot {
@@ -220,8 +250,13 @@ function keySlot(map: Keyed, key: string, type: string | undefined, format: Form
         empty: { value: undefined },
         get() {
             const reading = map.get(key) as Reading<unknown>;
-            return !map.structure ? reading : reading.kind === "decoded" ? reading.value : reading.kind === "notDecoded"
-                ? reading.raw : undefined;
+            return !map.structure
+                ? reading
+                : reading.kind === "decoded"
+                  ? reading.value
+                  : reading.kind === "notDecoded"
+                    ? reading.raw
+                    : undefined;
         },
         set: (value) => void (value === undefined ? map.delete(key) : map.set(key, value)),
     };
@@ -235,19 +270,27 @@ function nodeSlot(node: Node, name: string, format: Format | undefined, prefix =
     }
     if (kind === "object" && Object.hasOwn(node, name)) {
         const declaration = declarationOf(schema, name, format);
-        const isNewList = (value: unknown) => declaration.type === "array" && Array.isArray(value) && node[name] == null;
-        return { ...declaration, get: () => node[name],
-            set: (value) => (isNewList(value) ? create(node, name, value) : void (node[name] = value)) };
+        const isNewList = (value: unknown) =>
+            declaration.type === "array" && Array.isArray(value) && node[name] == null;
+        return {
+            ...declaration,
+            get: () => node[name],
+            set: (value) => (isNewList(value) ? create(node, name, value) : void (node[name] = value)),
+        };
     }
     const dot = name.indexOf(".");
     if (kind === "object" && dot > 0 && Object.hasOwn(node, name.slice(0, dot))) {
         const child = node[name.slice(0, dot)];
-        return child == null ? missingSlot(node, prefix, name, format)
-            : isNode(child) ? nodeSlot(child, name.slice(dot + 1), format, prefix + name.slice(0, dot + 1)) : undefined;
+        return child == null
+            ? missingSlot(node, prefix, name, format)
+            : isNode(child)
+              ? nodeSlot(child, name.slice(dot + 1), format, prefix + name.slice(0, dot + 1))
+              : undefined;
     }
     // A getter of the application's class, such as a sum.
     return kind === "object" && name in node && typeof node[name] !== "function"
-        ? { ...UNREACHABLE, format, get: () => node[name] } : undefined;
+        ? { ...UNREACHABLE, format, get: () => node[name] }
+        : undefined;
 }
 
 /** Watches each node on the way to a field, and the array that the field may have. */
@@ -261,16 +304,21 @@ function watchField(node: Node, name: string, listener: () => void): Unsubscribe
     }
     const watchChild = () => {
         const child = isMap ? (node as unknown as Keyed).get(key) : node[key];
-        return !isNode(child) ? undefined
-            : key === name ? watch(child as unknown as FormValue, listener, "nodeChanged")
-            : watchField(child, name.slice(key.length + 1), listener);
+        return !isNode(child)
+            ? undefined
+            : key === name
+              ? watch(child as unknown as FormValue, listener, "nodeChanged")
+              : watchField(child, name.slice(key.length + 1), listener);
     };
     let unwatchChild = watchChild();
-    return all(() => unwatchChild?.(), watchKey(value, key, () => {
-        unwatchChild?.();
-        unwatchChild = watchChild();
-        listener();
-    }));
+    return all(
+        () => unwatchChild?.(),
+        watchKey(value, key, () => {
+            unwatchChild?.();
+            unwatchChild = watchChild();
+            listener();
+        }),
+    );
 }
 
 /** Returns the value of a node's identifier field, if it has one. */
@@ -319,8 +367,10 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
         const root = topOf(given);
         return {
             ...common,
-            fingerprint: () => (pathOf(given, true).some((key) => /^\d+$/.test(key))
-                ? Object.values(given).filter((each) => !isNode(each)) : undefined),
+            fingerprint: () =>
+                pathOf(given, true).some((key) => /^\d+$/.test(key))
+                    ? Object.values(given).filter((each) => !isNode(each))
+                    : undefined,
             removed: () => topOf(given) !== root,
             structure: placeOf(given).tree ?? "",
             slot: (name) => marked(given, nodeSlot(given, name, member(formats, name))),
@@ -330,7 +380,12 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
         };
     }
     const map = given as Keyed | undefined;
-    if (typeof map?.get !== "function" || typeof map.set !== "function" || !("keys" in map) || !("on" in (map.structure ?? map))) {
+    if (
+        typeof map?.get !== "function" ||
+        typeof map.set !== "function" ||
+        !("keys" in map) ||
+        !("on" in (map.structure ?? map))
+    ) {
         throw invalidArgument(`value must be an object or map node of a tree, or a map, was ${String(value)}`);
     }
     const { id = "", path = "" } = map.structure ?? map;

@@ -19,7 +19,12 @@ const DATES = new Map<unknown, readonly [string, string]>([
     ["datetime", [`${DATE}T${TIME}`, "2030-12-31T23:59"]],
     ["instant", [String.raw`(${DATE}|10000-01-01)T${TIME}(Z|[+-]\d\d:\d\d)?`, "2030-12-31T23:59"]],
 ]);
-const DATE_CONTROLS = new Map<string, Format>([["date", "date"], ["month", "month"], ["time", "time"], ["datetime-local", "datetime"]]);
+const DATE_CONTROLS = new Map<string, Format>([
+    ["date", "date"],
+    ["month", "month"],
+    ["time", "time"],
+    ["datetime-local", "datetime"],
+]);
 
 const errors = new WeakMap<Control, string>();
 const problem = (...message: Parameters<typeof formProblem>) => ({ problem: formProblem(...message) });
@@ -29,15 +34,18 @@ const isNumber = (type: string | undefined, format: Format | undefined) =>
     type === "number" || format === "decimal" || format === "integer";
 
 /** Whether the user chooses a value at once, instead of typing it. */
-export const isChoice = (control: Control): boolean => isSelect(control) || control.type === "checkbox" || control.type === "radio";
+export const isChoice = (control: Control): boolean =>
+    isSelect(control) || control.type === "checkbox" || control.type === "radio";
 /** Whether a control has segments, each of which causes a `change` event. */
 export const isDate = (control: Control): boolean => DATE_CONTROLS.has(control.type) || control.type === "week";
 export const editsDate = ({ key }: KeyboardEvent): boolean => /^(\d|Backspace|Delete|ArrowUp|ArrowDown)$/.test(key);
 
 /** Whether an element takes its value from the keyboard, so that it can be unfinished. */
-export const isTyping = (element: Element): element is HTMLInputElement | HTMLTextAreaElement => element.localName === "textarea"
-    || element.localName === "input" && (isDate(element as Control)
-        || ["text", "search", "tel", "url", "email", "password", "number"].includes((element as Control).type));
+export const isTyping = (element: Element): element is HTMLInputElement | HTMLTextAreaElement =>
+    element.localName === "textarea" ||
+    (element.localName === "input" &&
+        (isDate(element as Control) ||
+            ["text", "search", "tel", "url", "email", "password", "number"].includes((element as Control).type)));
 
 /** Returns the decimal separator of a language. */
 export function separatorIn(language: string | undefined): string {
@@ -50,35 +58,55 @@ export function separatorIn(language: string | undefined): string {
 }
 
 /** Returns that of the page. Number inputs and choices always have a point in their value. */
-export const separatorOf = (control: Control | undefined): string => (isNumeric(control) || control && isChoice(control) ? "."
-    : separatorIn((control ?? globalThis.document?.documentElement)?.closest("[lang]")?.getAttribute("lang") || undefined));
+export const separatorOf = (control: Control | undefined): string =>
+    isNumeric(control) || (control && isChoice(control))
+        ? "."
+        : separatorIn(
+              (control ?? globalThis.document?.documentElement)?.closest("[lang]")?.getAttribute("lang") || undefined,
+          );
 
 /** Returns the type and format of a value. What the schema does not tell follows from the stored value or the control. */
 export function kindOf(control: Control | undefined, slot: Slot): { type: string; format: Format | undefined } {
     const stored = slot.format === "decimal" ? "string" : typeof slot.get();
-    const type = slot.type ?? (["string", "number", "boolean"].includes(stored) ? stored
-        : isNumeric(control) || slot.format === "integer" ? "number" : "string");
+    const type =
+        slot.type ??
+        (["string", "number", "boolean"].includes(stored)
+            ? stored
+            : isNumeric(control) || slot.format === "integer"
+              ? "number"
+              : "string");
     const decimal = isNumeric(control) || control?.inputMode === "decimal";
     return { type, format: slot.format ?? DATE_CONTROLS.get(control?.type ?? "") ?? (decimal ? "decimal" : undefined) };
 }
 
 /** Whether a value is a date whose year has fewer than four digits, as it has while the user is typing it. */
 export function hasPartialYear(value: unknown, control: Control | undefined, slot: Slot): boolean {
-    return typeof value === "string" && /^0\d{3}-/.test(value) && (DATES.has(kindOf(control, slot).format) || control?.type === "week");
+    return (
+        typeof value === "string" &&
+        /^0\d{3}-/.test(value) &&
+        (DATES.has(kindOf(control, slot).format) || control?.type === "week")
+    );
 }
 
 /** Whether the controls of a field choose the elements of a list. */
 export function isList(controls: readonly Control[], slot: Slot): boolean {
     const control = controls[0]!;
-    return control.type === "select-multiple"
-        || control.type === "checkbox" && (slot.type === "array" || Array.isArray(slot.get())
-            || new Set(controls.map(({ value }) => value)).size > 1);
+    return (
+        control.type === "select-multiple" ||
+        (control.type === "checkbox" &&
+            (slot.type === "array" ||
+                Array.isArray(slot.get()) ||
+                new Set(controls.map(({ value }) => value)).size > 1))
+    );
 }
 
 /** Returns the options of a select, or else the controls, each with the name of the member that tells whether it is chosen. */
 function choicesOf(controls: readonly Control[]): (readonly [{ value: string }, "selected" | "checked"])[] {
     return controls.flatMap<readonly [{ value: string }, "selected" | "checked"]>((control) =>
-        (isSelect(control) ? Array.from(control.options, (option) => [option, "selected"] as const) : [[control, "checked"] as const]));
+        isSelect(control)
+            ? Array.from(control.options, (option) => [option, "selected"] as const)
+            : [[control, "checked"] as const],
+    );
 }
 
 const textsIn = (controls: readonly Control[]) => choicesOf(controls.filter(isChoice)).map(([choice]) => choice.value);
@@ -87,41 +115,56 @@ const textsIn = (controls: readonly Control[]) => choicesOf(controls.filter(isCh
 const storesItsValue = ({ type }: Slot) => type === "string" || type === "number";
 
 export const chosenIn = (controls: readonly Control[]): string[] =>
-    choicesOf(controls).filter(([choice, flag]) => Reflect.get(choice, flag)).map(([choice]) => choice.value);
+    choicesOf(controls)
+        .filter(([choice, flag]) => Reflect.get(choice, flag))
+        .map(([choice]) => choice.value);
 
 export function showChosen(controls: readonly Control[], values: readonly string[]): void {
     choicesOf(controls).forEach(([choice, flag]) => Reflect.set(choice, flag, values.includes(choice.value)));
 }
 
 /** Returns a list that differs when a field has other choices, also new elements with the same values. */
-export const choiceStates = (controls: readonly Control[]): unknown[] => choicesOf(controls).flatMap(([choice]) => [choice, choice.value]);
+export const choiceStates = (controls: readonly Control[]): unknown[] =>
+    choicesOf(controls).flatMap(([choice]) => [choice, choice.value]);
 
 /** Replaces the full-width digits and signs that input methods for Chinese and Japanese produce. */
 export const plainDigits = (text: string): string =>
-    text.trim().replace(/[\uFF0B-\uFF19]/g, (each) => each.normalize("NFKC")).replace("\u2212", "-");
+    text
+        .trim()
+        .replace(/[\uFF0B-\uFF19]/g, (each) => each.normalize("NFKC"))
+        .replace("\u2212", "-");
 
 /* Removes the separators of digit groups, unless the only one could be a decimal separator. India has groups of two before the last one. */
 function ungrouped(typed: string): string {
-    const [, mark] = /^[+-]?[1-9]\d{0,2}([.,'’\s])(?:\d{3}\1)*\d{3}(?:(?!\1)[.,]\d+)?$/.exec(typed)
-        ?? /^[+-]?[1-9]\d?(,)(?:\d\d,)+\d{3}(?:\.\d+)?$/.exec(typed) ?? [];
+    const [, mark] =
+        /^[+-]?[1-9]\d{0,2}([.,'’\s])(?:\d{3}\1)*\d{3}(?:(?!\1)[.,]\d+)?$/.exec(typed) ??
+        /^[+-]?[1-9]\d?(,)(?:\d\d,)+\d{3}(?:\.\d+)?$/.exec(typed) ??
+        [];
     return !mark || /^[+-]?\d+[.,]\d+$/.test(typed) ? typed : typed.replaceAll(mark, "");
 }
 
 function parseNumber(
-    text: string, control: Control | undefined, type: string, format: Format | undefined, separator = separatorOf(control),
+    text: string,
+    control: Control | undefined,
+    type: string,
+    format: Format | undefined,
+    separator = separatorOf(control),
 ): Parsed {
     const typed = plainDigits(text);
     // The keypad of a phone may have only the other separator. Before three digits, that could also separate thousands.
     const [, whole, mark, digits] = /^([+-]?0*[1-9]\d*)([.,])(\d{3})$/.exec(typed) ?? [];
     if (mark && mark !== separator) {
-        return format === "integer" ? problem("integer", "formUngrouped", `${whole}${digits}`)
+        return format === "integer"
+            ? problem("integer", "formUngrouped", `${whole}${digits}`)
             : problem("number", "formAmbiguous", typed, `${whole}${digits}`, `${whole}${separator}${digits}`);
     }
-    const exponent = isNumeric(control) || control && isChoice(control) ? "(e[+-]?[0-9]{1,3})?" : "";
+    const exponent = isNumeric(control) || (control && isChoice(control)) ? "(e[+-]?[0-9]{1,3})?" : "";
     const pattern = new RegExp(`^[+-]?([0-9]+|[0-9]*[.,][0-9]+)${exponent}$`, "i");
     const plain = withoutExponent(ungrouped(typed).replace(",", ".").replace(/^\+/, ""));
     if (!pattern.test(ungrouped(typed)) || !Number.isFinite(Number(plain))) {
-        return format === "integer" ? problem("integer", "formInteger") : problem("number", "formNumber", `1234${separator}5`);
+        return format === "integer"
+            ? problem("integer", "formInteger")
+            : problem("number", "formNumber", `1234${separator}5`);
     }
     if (format === "integer" && !(type === "number" ? Number.isSafeInteger(Number(plain)) : /^-?\d+$/.test(plain))) {
         return problem("integer", "formInteger");
@@ -129,10 +172,15 @@ function parseNumber(
     return { value: type === "number" ? Number(plain) : plain };
 }
 
-function parseDate(text: string, format: Format, [pattern, example]: readonly [string, string], stored: unknown): Parsed {
+function parseDate(
+    text: string,
+    format: Format,
+    [pattern, example]: readonly [string, string],
+    stored: unknown,
+): Parsed {
     const day = text.match(`^${DATE}`)?.[0];
     // Engines accept 30 February, and return a day of March.
-    if (!new RegExp(`^${pattern}$`).test(text) || day && new Date(day).toJSON()?.slice(0, day.length) !== day) {
+    if (!new RegExp(`^${pattern}$`).test(text) || (day && new Date(day).toJSON()?.slice(0, day.length) !== day)) {
         return problem("date", "formDate", example);
     }
     const value = format === "instant" ? instantOf(text, stored).toJSON() : text;
@@ -146,7 +194,9 @@ const timeOf = (stored: unknown) => new Date(String(stored).replace(/\[.*\]$/, "
 function instantOf(text: string, stored: unknown): Date {
     // East of Greenwich, the year 9999 of UTC ends in the year 10000.
     const first = new Date(text.replace(/^10000/, "+010000"));
-    const second = new Date(first.getTime() + (timeOf(stored).getTimezoneOffset() - first.getTimezoneOffset()) * 60_000);
+    const second = new Date(
+        first.getTime() + (timeOf(stored).getTimezoneOffset() - first.getTimezoneOffset()) * 60_000,
+    );
     return /T[\d:.]+$/.test(text) && second.toJSON() && localText(second) === localText(first) ? second : first;
 }
 
@@ -163,7 +213,9 @@ export function parseBoolean(text: string, choices: readonly string[] | undefine
     if (choices?.length === 0) {
         return { problem: INVALID };
     }
-    console.warn(`Thalweg cannot store "${text}" as a boolean. The choices must be true and false, on and off, yes and no, or 1 and 0.`);
+    console.warn(
+        `Thalweg cannot store "${text}" as a boolean. The choices must be true and false, on and off, yes and no, or 1 and 0.`,
+    );
     return { problem: FAILED };
 }
 
@@ -180,14 +232,22 @@ function meaningOf(text: string, type: string | undefined, format: Format | unde
 }
 
 /** Returns the choice that stands for a stored value. One with the same text wins. */
-function choiceFor(value: unknown, choices: readonly string[], type: string | undefined, format: Format | undefined): string | undefined {
+function choiceFor(
+    value: unknown,
+    choices: readonly string[],
+    type: string | undefined,
+    format: Format | undefined,
+): string | undefined {
     const text = String(value);
     if (choices.includes(text)) {
         return text;
     }
     const meaning = meaningOf(text, type, format);
-    const find = (wanted: unknown) => choices.find((each) => each.trim() !== "" && meaningOf(each, type, format) === wanted);
-    return meaning === undefined ? undefined : find(meaning) ?? (value === false && choices.some(booleanOf) ? find(undefined) : undefined);
+    const find = (wanted: unknown) =>
+        choices.find((each) => each.trim() !== "" && meaningOf(each, type, format) === wanted);
+    return meaning === undefined
+        ? undefined
+        : (find(meaning) ?? (value === false && choices.some(booleanOf) ? find(undefined) : undefined));
 }
 
 /** Returns the stored value as the text of a field, in which each chosen value has a line. */
@@ -198,7 +258,9 @@ export function textFor(controls: readonly Control[], slot: Slot): string {
         return Array.isArray(value) ? value.join("\n") : textOf(controls[0], slot);
     }
     if (isList(controls, slot)) {
-        return elementsOf(controls, slot).flatMap(({ choice }) => choice ?? []).join("\n");
+        return elementsOf(controls, slot)
+            .flatMap(({ choice }) => choice ?? [])
+            .join("\n");
     }
     if (first.type === "checkbox" && !storesItsValue(slot)) {
         return slot.get() === true ? first.value : "";
@@ -211,8 +273,11 @@ export function textFor(controls: readonly Control[], slot: Slot): string {
 export function lacksOption(control: Control, slot: Slot): boolean {
     const text = textOf(control, slot);
     const { type, format } = kindOf(control, slot);
-    return control.type === "select-one" && text !== ""
-        && choiceFor(format === "instant" ? text : slot.get(), textsIn([control]), type, format) === undefined;
+    return (
+        control.type === "select-one" &&
+        text !== "" &&
+        choiceFor(format === "instant" ? text : slot.get(), textsIn([control]), type, format) === undefined
+    );
 }
 
 const withoutMask = (text: string) => text.replace(/[\s()[\]]/g, "").replace(/(?!^)-(?!$)/g, "");
@@ -224,14 +289,20 @@ export function isFormatting(control: Control, slot: Slot): boolean {
     const number = isNumber(type, format) ? meaningOf(String(slot.get()), type, format) : undefined;
     // Scripts write a number with a point, or in the language of the page.
     const spellings = [value, value.replace(/[.,](?=\d{3}$)/, (mark) => (mark === separatorOf(control) ? "." : ""))];
-    return !isChoice(control) && (withoutMask(value) === withoutMask(textOf(control, slot))
-        || number !== undefined && spellings.some((each) => meaningOf(each, type, format) === number));
+    return (
+        !isChoice(control) &&
+        (withoutMask(value) === withoutMask(textOf(control, slot)) ||
+            (number !== undefined && spellings.some((each) => meaningOf(each, type, format) === number)))
+    );
 }
 
 /** Returns the type of a list's elements. What the schema does not tell follows from the stored ones. */
 function elementTypeOf(slot: Slot): string | undefined {
     const stored = slot.get();
-    return slot.elementType ?? (slot.format === "integer" ? "number" : Array.isArray(stored) ? typeof stored[0] : undefined);
+    return (
+        slot.elementType ??
+        (slot.format === "integer" ? "number" : Array.isArray(stored) ? typeof stored[0] : undefined)
+    );
 }
 
 /** Returns the elements of a stored list, each with its choice if the page has one. */
@@ -239,8 +310,9 @@ function elementsOf(controls: readonly Control[], slot: Slot): { value: unknown;
     const stored = slot.get();
     const choices = textsIn(controls);
     const type = elementTypeOf(slot);
-    return Array.isArray(stored) ? Array.from(stored,
-        (value: unknown) => ({ value, choice: choiceFor(value, choices, type, slot.format) })) : [];
+    return Array.isArray(stored)
+        ? Array.from(stored, (value: unknown) => ({ value, choice: choiceFor(value, choices, type, slot.format) }))
+        : [];
 }
 
 /** Converts the texts of choices to the type of a list's elements. */
@@ -248,8 +320,17 @@ function parseList(elements: readonly unknown[], slot: Slot, choices?: readonly 
     const type = elementTypeOf(slot);
     const value: unknown[] = [];
     for (const each of elements) {
-        const parsed = type === "boolean" && (typeof each === "string" || typeof each === "number") ? parseBoolean(String(each), choices)
-            : { value: type === "number" && typeof each === "string" ? (each.trim() === "" ? NaN : Number(each)) : each };
+        const parsed =
+            type === "boolean" && (typeof each === "string" || typeof each === "number")
+                ? parseBoolean(String(each), choices)
+                : {
+                      value:
+                          type === "number" && typeof each === "string"
+                              ? each.trim() === ""
+                                  ? NaN
+                                  : Number(each)
+                              : each,
+                  };
         if ("problem" in parsed) {
             return parsed;
         }
@@ -306,11 +387,13 @@ export function parse(controls: readonly Control[], control: Control, slot: Slot
 
 /** Returns what is stored for one of the choices of some controls, or with an empty text for none. */
 export const parseChoice = (text: string, controls: readonly Control[], control: Control, slot: Slot): Parsed =>
-    (text.trim() !== "" && kindOf(control, slot).type === "boolean"
-        ? parseBoolean(text, textsIn(controls)) : parseText(text, control, slot));
+    text.trim() !== "" && kindOf(control, slot).type === "boolean"
+        ? parseBoolean(text, textsIn(controls))
+        : parseText(text, control, slot);
 
 /** Returns a time in the user's zone, as `datetime-local` has it. */
-const localText = (time: Date) => new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON().replace(/^\+0|(:00)?\.\d+Z$/g, "");
+const localText = (time: Date) =>
+    new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON().replace(/^\+0|(:00)?\.\d+Z$/g, "");
 
 /**
  * Returns what is stored for the value of a component, or why it cannot be stored.
@@ -319,30 +402,40 @@ const localText = (time: Date) => new Date(time.getTime() - time.getTimezoneOffs
  */
 export function parseValue(value: unknown, control: Control | undefined, slot: Slot): Parsed {
     // Components pass null for a text that they cannot read.
-    const failure = control && (violation(control) ?? (value == null && control.value.trim() !== "" ? { problem: INVALID } : undefined));
-    if (failure || value instanceof Date && !value.toJSON()) {
+    const failure =
+        control &&
+        (violation(control) ?? (value == null && control.value.trim() !== "" ? { problem: INVALID } : undefined));
+    if (failure || (value instanceof Date && !value.toJSON())) {
         return failure ?? { problem: INVALID };
     }
-    if (Array.isArray(value) || value == null && slot.type === "array") {
+    if (Array.isArray(value) || (value == null && slot.type === "array")) {
         return parseList(value ?? [], slot);
     }
     if (value instanceof Date) {
-        const [start, end] = new Map<unknown,
-            number[]>([["date", [0, 10]], ["month", [0, 7]], ["time", [11]], ["datetime", [0]]]).get(slot.format) ?? [];
+        const [start, end] =
+            new Map<unknown, number[]>([
+                ["date", [0, 10]],
+                ["month", [0, 7]],
+                ["time", [11]],
+                ["datetime", [0]],
+            ]).get(slot.format) ?? [];
         return { value: start === undefined ? value.toJSON() : localText(value).slice(start, end) };
     }
     if (typeof value === "number") {
         const type = slot.type ?? (slot.format === "decimal" || typeof slot.get() === "string" ? "string" : "number");
-        return type === "boolean" ? parseBoolean(String(value), [])
-            : type === "number" && slot.format !== "integer" && Number.isFinite(value) ? { value }
-                : parseNumber(withoutExponent(String(value)), undefined, type, slot.format, ".");
+        return type === "boolean"
+            ? parseBoolean(String(value), [])
+            : type === "number" && slot.format !== "integer" && Number.isFinite(value)
+              ? { value }
+              : parseNumber(withoutExponent(String(value)), undefined, type, slot.format, ".");
     }
     if (typeof value !== "string" && value != null) {
         return { value };
     }
     // A chosen value has a point in every language, and so has the number that a mask makes of "1.250,125".
     const text = value ?? "";
-    const hasPoint = !text.includes(",") && (!control || control.value.replace(/[^\d,-]/g, "").replace(",", ".") === text);
+    const hasPoint =
+        !text.includes(",") && (!control || control.value.replace(/[^\d,-]/g, "").replace(",", ".") === text);
     return parseText(text, control, slot, hasPoint ? "." : undefined);
 }
 
@@ -357,13 +450,18 @@ export function parseText(text: string, control: Control | undefined, slot: Slot
         return parseBoolean(text, control && []);
     }
     const date = DATES.get(format);
-    return isNumber(type, format) ? parseNumber(text, control, type, format, separator)
-        : date ? parseDate(text.trim(), format!, date, slot.get()) : { value: text };
+    return isNumber(type, format)
+        ? parseNumber(text, control, type, format, separator)
+        : date
+          ? parseDate(text.trim(), format!, date, slot.get())
+          : { value: text };
 }
 
 /** Stores a value. An array node gets only its differences, so that the choices of several users add up. */
 export function write(slot: Slot, value: unknown, entered?: Entered): void {
-    const node = slot.get() as (readonly unknown[] & { removeAt?(index: number): void; push(...values: unknown[]): void }) | undefined;
+    const node = slot.get() as
+        | (readonly unknown[] & { removeAt?(index: number): void; push(...values: unknown[]): void })
+        | undefined;
     if (!Array.isArray(value) || !node?.removeAt) {
         slot.set(value, entered);
         return;
@@ -386,23 +484,33 @@ export function textOf(control: Control | undefined, slot: Slot): string {
         return localText(time);
     }
     // Date inputs refuse more than milliseconds.
-    return control && isDate(control) || DATES.has(format) ? text.replace(/(\.\d{3})\d+$/, "$1")
-        : type === "number" || format === "decimal" ? withoutExponent(text).replace(".", separatorOf(control)) : text;
+    return (control && isDate(control)) || DATES.has(format)
+        ? text.replace(/(\.\d{3})\d+$/, "$1")
+        : type === "number" || format === "decimal"
+          ? withoutExponent(text).replace(".", separatorOf(control))
+          : text;
 }
 
 /** Makes the controls of a field show the stored value. A select without options gets the values of an enum. */
 export function show(controls: readonly Control[], slot: Slot): void {
     const value = slot.get();
     for (const control of controls) {
-        if (isSelect(control) && Array.isArray(slot.format) && Array.from(control.options).every((option) => option.value === "")) {
+        if (
+            isSelect(control) &&
+            Array.isArray(slot.format) &&
+            Array.from(control.options).every((option) => option.value === "")
+        ) {
             const blank = slot.empty && control.options.length === 0 && !control.multiple ? [""] : [];
-            for (const each of [...blank, ...slot.format as readonly string[]]) {
+            for (const each of [...blank, ...(slot.format as readonly string[])]) {
                 control.add(Object.assign(control.ownerDocument.createElement("option"), { value: each, text: each }));
             }
         }
     }
     if (isList(controls, slot)) {
-        showChosen(controls, elementsOf(controls, slot).flatMap(({ choice }) => choice ?? []));
+        showChosen(
+            controls,
+            elementsOf(controls, slot).flatMap(({ choice }) => choice ?? []),
+        );
         return;
     }
     const first = controls.find(isChoice);
@@ -412,9 +520,13 @@ export function show(controls: readonly Control[], slot: Slot): void {
     for (const control of controls) {
         const text = (isChoice(control) ? choice : undefined) ?? textOf(control, slot);
         if (control.type === "checkbox" || control.type === "radio") {
-            (control as HTMLInputElement).checked = control.type === "radio" || storesItsValue(slot)
-                ? control.value === text : value === true;
-        } else if (control.value !== text || control.validity.badInput || isSelect(control) && control.selectedIndex < 0) {
+            (control as HTMLInputElement).checked =
+                control.type === "radio" || storesItsValue(slot) ? control.value === text : value === true;
+        } else if (
+            control.value !== text ||
+            control.validity.badInput ||
+            (isSelect(control) && control.selectedIndex < 0)
+        ) {
             control.value = text;
         }
         // By default, times may have no seconds and numbers no fraction, so that the stored value would block the form.

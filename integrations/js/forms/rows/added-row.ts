@@ -23,7 +23,11 @@ export class RejectedRow implements WaitingWork {
      * @param index its place when it was added
      * @param form it is missing if an earlier page has added the row
      */
-    constructor(readonly list: Rows, readonly index: number, readonly form?: Form) {}
+    constructor(
+        readonly list: Rows,
+        readonly index: number,
+        readonly form?: Form,
+    ) {}
 
     get control(): Element {
         return this.list.addingControl;
@@ -41,7 +45,12 @@ export class AddedRow extends RejectedRow {
     declare readonly form: Form;
 
     /** @param ids those of the edits that have added it */
-    constructor(list: Rows, form: Form, index: number, readonly ids: readonly unknown[]) {
+    constructor(
+        list: Rows,
+        form: Form,
+        index: number,
+        readonly ids: readonly unknown[],
+    ) {
         super(list, index, form);
         const { source, page } = form;
         const remember = () => {
@@ -50,15 +59,17 @@ export class AddedRow extends RejectedRow {
         };
         remember();
         // By then a rejection has removed the row.
-        const unwatch = watch(source.value, () => queueMicrotask(() => {
-            if (page.pending.of("row", source.value) !== this) {
-                unwatch();
-            } else if (!source.removed()) {
-                remember();
-                this.isCorrected = true;
-                this.entered &&= list.newRow?.withValues((name) => source.slot(name)!.get(), this.entered.others);
-            }
-        }));
+        const unwatch = watch(source.value, () =>
+            queueMicrotask(() => {
+                if (page.pending.of("row", source.value) !== this) {
+                    unwatch();
+                } else if (!source.removed()) {
+                    remember();
+                    this.isCorrected = true;
+                    this.entered &&= list.newRow?.withValues((name) => source.slot(name)!.get(), this.entered.others);
+                }
+            }),
+        );
     }
 
     /** Returns whether a rejection has taken back this row, and only its edits with it. */
@@ -66,13 +77,22 @@ export class AddedRow extends RejectedRow {
         const { container, source } = this.list.form;
         const path = source.storedPath(this.list.name);
         // With this code, a linked table has the row already, and adding it again would double it.
-        if (code === "row-exists" || !this.form.source.removed() || source.removed()
-            || !edits.every((edit) => isEditOf(edit, source.structure))) {
+        if (
+            code === "row-exists" ||
+            !this.form.source.removed() ||
+            source.removed() ||
+            !edits.every((edit) => isEditOf(edit, source.structure))
+        ) {
             return false;
         }
         // A missing list is created first.
         const index = edits.findLastIndex(({ id }) => this.ids.includes(id));
         const later = writesOf(edits.slice(index + 1).flatMap((edit) => placesOf(container, edit)));
-        return index >= 0 && later.every((write) => this.isCorrected && write.path.length > path.length && startsWith(write.path, path, true));
+        return (
+            index >= 0 &&
+            later.every(
+                (write) => this.isCorrected && write.path.length > path.length && startsWith(write.path, path, true),
+            )
+        );
     }
 }

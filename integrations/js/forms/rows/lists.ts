@@ -19,7 +19,8 @@ interface Displacement {
     readonly from: Element | undefined;
 }
 
-const onChange = (node: object, listener: (change: Change) => void) => nodeEventsOf(node)!("nodeChanged", listener as () => void);
+const onChange = (node: object, listener: (change: Change) => void) =>
+    nodeEventsOf(node)!("nodeChanged", listener as () => void);
 
 /** The lists around and inside the nodes that are bound. Its listeners end with their nodes. */
 export class Lists {
@@ -58,7 +59,7 @@ export class Lists {
                 for (const key of [...changedProperties].filter((each) => children.has(each))) {
                     const child: unknown = Reflect.get(node, key);
                     this.#noteRemoval(children.get(key), local);
-                    children.set(key, isTreeNode(child) ? child as object : children.get(key)!);
+                    children.set(key, isTreeNode(child) ? (child as object) : children.get(key)!);
                 }
             });
         }
@@ -98,7 +99,8 @@ export class Lists {
         const around = from === latest?.element || !from?.matches(INPUTS) ? lineageOf(latest?.scope.source.value) : [];
         const own = rows.findIndex((row) => before.has(row) && around.includes(row as object));
         // By how much the index of a row changes if it keeps its distance from the user.
-        const [forwards, backwards] = own < 0 ? [0, rows.length - before.size] : Array<number>(2).fill(own - before.get(rows[own])!);
+        const [forwards, backwards] =
+            own < 0 ? [0, rows.length - before.size] : Array<number>(2).fill(own - before.get(rows[own])!);
         rows.forEach((row, index) => {
             const moved = index - (before.get(row) ?? NaN);
             if (isTreeNode(row) && (moved !== forwards || moved !== backwards)) {
@@ -114,11 +116,15 @@ export class Lists {
 
     /** Returns whether the keys that have led to an element of a row would have led elsewhere a moment ago. */
     isDisplaced(node: unknown, element: Element | undefined): boolean {
-        return isReachedByKey(element) && lineageOf(node).some((row) => {
-            const { forwards, backwards, from } = this.#displaced.get(row) ?? {};
-            const isBehind = from?.isConnected && from.compareDocumentPosition(element!) & from.DOCUMENT_POSITION_PRECEDING;
-            return isUnnoticed(isBehind ? backwards : forwards);
-        });
+        return (
+            isReachedByKey(element) &&
+            lineageOf(node).some((row) => {
+                const { forwards, backwards, from } = this.#displaced.get(row) ?? {};
+                const isBehind =
+                    from?.isConnected && from.compareDocumentPosition(element!) & from.DOCUMENT_POSITION_PRECEDING;
+                return isUnnoticed(isBehind ? backwards : forwards);
+            })
+        );
     }
 
     /** Returns whether an edit of this page has removed a node, or one of its ancestors. */

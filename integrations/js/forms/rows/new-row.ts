@@ -36,7 +36,8 @@ export interface Entered {
     readonly others: ReadonlyMap<Control, string>;
 }
 
-const textIn = (controls: readonly Control[]) => (isChoice(controls[0]!) ? chosenIn(controls).join("\n") : controls[0]!.value);
+const textIn = (controls: readonly Control[]) =>
+    isChoice(controls[0]!) ? chosenIn(controls).join("\n") : controls[0]!.value;
 const isChanged = (controls: readonly Control[]) => textIn(controls) !== textIn(controls.map(asRendered));
 
 function showText(controls: readonly Control[], text: string): void {
@@ -59,27 +60,50 @@ export class NewRow {
 
     /** @param submit is called for the Enter key */
     constructor(
-        private readonly form: Form, private readonly list: string, readonly element: HTMLElement, private readonly submit: () => void,
+        private readonly form: Form,
+        private readonly list: string,
+        readonly element: HTMLElement,
+        private readonly submit: () => void,
     ) {
         for (const type of ["input", "change"]) {
             element.addEventListener(type, () => this.#track(), this.#closed);
         }
-        element.addEventListener("input", ({ target }) => {
-            this.#inputs.forEach((input) => input.controls.includes(target as Control) && this.#showProblem(input));
-        }, this.#closed);
-        element.addEventListener("keydown", (event) => {
-            if (event.key === "Enter" && !event.isComposing && !event.defaultPrevented && (event.target as Element).localName === "input") {
-                event.preventDefault();
-                if (!event.repeat) {
-                    (this.#asked.get(event.target)?.answer.choose ?? submit)();
+        element.addEventListener(
+            "input",
+            ({ target }) => {
+                this.#inputs.forEach((input) => input.controls.includes(target as Control) && this.#showProblem(input));
+            },
+            this.#closed,
+        );
+        element.addEventListener(
+            "keydown",
+            (event) => {
+                if (
+                    event.key === "Enter" &&
+                    !event.isComposing &&
+                    !event.defaultPrevented &&
+                    (event.target as Element).localName === "input"
+                ) {
+                    event.preventDefault();
+                    if (!event.repeat) {
+                        (this.#asked.get(event.target)?.answer.choose ?? submit)();
+                    }
                 }
-            }
-        }, this.#closed);
+            },
+            this.#closed,
+        );
         for (const type of ["focusin", "focusout"]) {
-            element.addEventListener(type, () => afterPress(() => this.#inputs.forEach((input) => {
-                const question = this.#asked.get(input.controls[0]);
-                return question && this.#setError(input, question.problem);
-            })), this.#closed);
+            element.addEventListener(
+                type,
+                () =>
+                    afterPress(() =>
+                        this.#inputs.forEach((input) => {
+                            const question = this.#asked.get(input.controls[0]);
+                            return question && this.#setError(input, question.problem);
+                        }),
+                    ),
+                this.#closed,
+            );
         }
         form.page.newRows.add(this);
     }
@@ -90,11 +114,15 @@ export class NewRow {
         const before = this.#inputs;
         separateRadios(element);
         // A widget may hide its input later.
-        element.querySelectorAll<HTMLInputElement>("input:is([type=hidden], [data-thalweg-bound])").forEach(noteDefault);
+        element
+            .querySelectorAll<HTMLInputElement>("input:is([type=hidden], [data-thalweg-bound])")
+            .forEach(noteDefault);
         this.#inputs = [...form.controlsOfNewRow(element)].flatMap(([name, controls]) => {
             const slot = rowSlot(form.source.slot(this.list), name, form.options.formats);
             if (!slot) {
-                console.warn(`Thalweg does not save the control "${name}", because the rows of "${this.list}" have no such field.`);
+                console.warn(
+                    `Thalweg does not save the control "${name}", because the rows of "${this.list}" have no such field.`,
+                );
                 return [];
             }
             for (const control of controls) {
@@ -105,10 +133,13 @@ export class NewRow {
                     reset(control);
                 }
             }
-            const own = () => [...element.querySelectorAll<HTMLElement>("[data-error-for]")].find(({ dataset }) =>
-                dataset.errorFor === name);
-            const error = before.find((each) => each.controls[0] === controls[0])?.error
-                ?? new Note("error", controls, (note) => insertAfter(controls.at(-1)!, note), own);
+            const own = () =>
+                [...element.querySelectorAll<HTMLElement>("[data-error-for]")].find(
+                    ({ dataset }) => dataset.errorFor === name,
+                );
+            const error =
+                before.find((each) => each.controls[0] === controls[0])?.error ??
+                new Note("error", controls, (note) => insertAfter(controls.at(-1)!, note), own);
             return { name, controls, slot, error };
         });
         before.forEach((input) => this.#inputs.some(({ error }) => error === input.error) || this.#showProblem(input));
@@ -125,12 +156,14 @@ export class NewRow {
 
     /* Returns the controls without a field, such as the visible input of an autocomplete. */
     #others(): Control[] {
-        return [...this.element.querySelectorAll<Control>("input, textarea, select, output")]
-            .filter((control) => !isBound(control) && !this.#inputs.some(({ controls }) => controls.includes(control)));
+        return [...this.element.querySelectorAll<Control>("input, textarea, select, output")].filter(
+            (control) => !isBound(control) && !this.#inputs.some(({ controls }) => controls.includes(control)),
+        );
     }
 
     #entered(): Kept[] {
-        return this.#inputs.filter(({ controls }) => isChanged(controls))
+        return this.#inputs
+            .filter(({ controls }) => isChanged(controls))
             .map(({ name, controls }) => keptOf(name, textIn(controls), controls));
     }
 
@@ -167,11 +200,20 @@ export class NewRow {
             this.#showProblem(input);
             this.#track();
         };
-        this.#showProblem(input, doubt.problem, answersTo(doubt, this.form, (text = control.value) => {
-            show(text);
-            this.#confirmed.set(control, text);
-            this.submit();
-        }, () => show(asRendered(control).value)));
+        this.#showProblem(
+            input,
+            doubt.problem,
+            answersTo(
+                doubt,
+                this.form,
+                (text = control.value) => {
+                    show(text);
+                    this.#confirmed.set(control, text);
+                    this.submit();
+                },
+                () => show(asRendered(control).value),
+            ),
+        );
     }
 
     /* Shows the errors of all controls, and returns their values if there is none. */
@@ -180,10 +222,15 @@ export class NewRow {
         for (const input of this.#inputs) {
             const { name, controls, slot } = input;
             const control = controls.find((each) => (each as HTMLInputElement).checked) ?? controls[0]!;
-            const parsed = isChoice(control) && control.validity.valueMissing ? { problem: REQUIRED }
-                : control.matches("[type=radio]:not(:checked)") ? slot.empty ?? { problem: REQUIRED } : parse(controls, control, slot);
+            const parsed =
+                isChoice(control) && control.validity.valueMissing
+                    ? { problem: REQUIRED }
+                    : control.matches("[type=radio]:not(:checked)")
+                      ? (slot.empty ?? { problem: REQUIRED })
+                      : parse(controls, control, slot);
             const text = control.value;
-            const isSettled = isChoice(control) || text === this.#confirmed.get(control) || text === asRendered(control).value;
+            const isSettled =
+                isChoice(control) || text === this.#confirmed.get(control) || text === asRendered(control).value;
             const doubt = !isSettled && doubtOf({ slot, parsed, text, control });
             if (doubt) {
                 this.#ask(input, control, doubt);
@@ -210,17 +257,27 @@ export class NewRow {
             return;
         }
         const entered = this.#entered();
-        const row = append(rowContent(this.form.source.slot(this.list), (name) => {
-            const preset = name.split(".").filter(Boolean).reduce((at, key) =>
-                (isObject(at) && Object.hasOwn(at, key) ? at[key] : undefined), defaults);
-            // A name that ends with a point asks whether an optional object is needed.
-            const needed = name.endsWith(".") && entered.some((each) => each.name.startsWith(name));
-            return values.has(name) ? { value: values.get(name) } : needed || preset !== undefined ? { value: preset } : undefined;
-        }));
+        const row = append(
+            rowContent(this.form.source.slot(this.list), (name) => {
+                const preset = name
+                    .split(".")
+                    .filter(Boolean)
+                    .reduce((at, key) => (isObject(at) && Object.hasOwn(at, key) ? at[key] : undefined), defaults);
+                // A name that ends with a point asks whether an optional object is needed.
+                const needed = name.endsWith(".") && entered.some((each) => each.name.startsWith(name));
+                return values.has(name)
+                    ? { value: values.get(name) }
+                    : needed || preset !== undefined
+                      ? { value: preset }
+                      : undefined;
+            }),
+        );
         if (row) {
             const others = this.#others().filter((each) => !/file|output/.test(each.type) && isChanged([each]));
-            row.entered = { texts: new Map(entered.map(({ name, text }) => [name, text])),
-                others: new Map(others.map((each) => [each, textIn([each])])) };
+            row.entered = {
+                texts: new Map(entered.map(({ name, text }) => [name, text])),
+                others: new Map(others.map((each) => [each, textIn([each])])),
+            };
         }
         this.discard();
         this.firstControl?.focus();
@@ -228,7 +285,15 @@ export class NewRow {
 
     /** Returns the texts for the values of a row. */
     withValues(valueOf: (name: string) => unknown, others: Entered["others"] = new Map()): Entered {
-        return { others, texts: new Map(this.#inputs.map(({ name, controls, slot }) => [name, textFor(controls, withValue(slot, valueOf(name)))])) };
+        return {
+            others,
+            texts: new Map(
+                this.#inputs.map(({ name, controls, slot }) => [
+                    name,
+                    textFor(controls, withValue(slot, valueOf(name))),
+                ]),
+            ),
+        };
     }
 
     /** Whether the user has not begun the next row, so that the controls can take a rejected one. */
@@ -243,7 +308,10 @@ export class NewRow {
             showText(controls, texts.get(name) ?? textIn(controls));
             announceUpdate(controls[0]!);
         }
-        this.#showProblem(this.#inputs.find(({ name }) => endsWithName(rejected.field, name)) ?? this.#inputs[0]!, problem);
+        this.#showProblem(
+            this.#inputs.find(({ name }) => endsWithName(rejected.field, name)) ?? this.#inputs[0]!,
+            problem,
+        );
         this.#track();
         markShown(this.form.container, rejected, { withWork: true, settled: () => this.#entered().length === 0 });
     }
@@ -264,7 +332,8 @@ export class NewRow {
         const { page } = this.form;
         // The next binding can be for another record.
         this.#entered().forEach((value) =>
-            page.unsaved.giveBack({ ...value, cause: this.form.source.removed() ? undefined : "reasonFormEnded" }));
+            page.unsaved.giveBack({ ...value, cause: this.form.source.removed() ? undefined : "reasonFormEnded" }),
+        );
         this.discard();
         this.setEnabled(true);
         this.#closed.abort();

@@ -18,14 +18,17 @@ export class Removals {
     readonly #offers = new Map<unknown, RemovedRow>();
 
     /** @param insert returns whether it has succeeded */
-    constructor(private readonly container: Container, private readonly insert: (index: number, create: () => unknown) => boolean) {}
+    constructor(
+        private readonly container: Container,
+        private readonly insert: (index: number, create: () => unknown) => boolean,
+    ) {}
 
     /** Removes a row, and offers to bring it back. */
     remove(rows: TreeNode & readonly unknown[] & { removeAt(index: number): void }, index: number): void {
         const row = rows[index];
         const previous = index > 0 ? rows[index - 1] : undefined;
         const identity = identityOf(row);
-        const values = { ...row as object };
+        const values = { ...(row as object) };
         const copy = copierOf(row);
         rows.removeAt(index);
         this.#show(identity, values, () => {

@@ -21,11 +21,14 @@ import type { Scope } from "../scope.js";
 type Path = readonly { readonly element: Element; readonly next: Element | null }[];
 
 const pathOf = (element: Element | null | undefined): Path =>
-    (element ? [{ element, next: element.nextElementSibling }, ...pathOf(element.parentElement)] : []);
+    element ? [{ element, next: element.nextElementSibling }, ...pathOf(element.parentElement)] : [];
 
 /* The following row gets the focus as a whole, so that no key changes it before the user has chosen a control. */
 function focusAfter(path: Path): void {
-    for (const each of [...path.map(({ next }) => next), ...path.map(({ element }) => element)] as (HTMLElement | null)[]) {
+    for (const each of [
+        ...path.map(({ next }) => next),
+        ...path.map(({ element }) => element),
+    ] as (HTMLElement | null)[]) {
         if (each?.isConnected && each.tabIndex < 0 && !each.hasAttribute("tabindex")) {
             each.tabIndex = -1;
             each.addEventListener("blur", () => each.removeAttribute("tabindex"), { once: true });
@@ -47,8 +50,7 @@ function showNotice(scope: Scope, typed: Kept, path: Path, replaces: boolean): v
     const around = path.find(({ element }) => element.isConnected)?.element ?? document.body;
     const message = create("p", { id: elementId() });
     const notice = Object.assign(createDialog("thalweg-removed", message), { open: true, tabIndex: -1 });
-    const box = create("textarea",
-        { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret, rows: 3 });
+    const box = create("textarea", { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret, rows: 3 });
     message.textContent = scope.describe(ROW_REMOVED, around);
     box.value += replaces && box.value !== "" ? "\n" : "";
     const values = typedValuesOf(scope.container);
@@ -97,12 +99,16 @@ function showNotice(scope: Scope, typed: Kept, path: Path, replaces: boolean): v
             }
         }
     });
-    notice.addEventListener("focusout", ({ relatedTarget }) => {
-        // The box stays active while the user is in another window.
-        if (!notice.contains(relatedTarget as Node | null) && !isActive(box)) {
-            close();
-        }
-    }, closed);
+    notice.addEventListener(
+        "focusout",
+        ({ relatedTarget }) => {
+            // The box stays active while the user is in another window.
+            if (!notice.contains(relatedTarget as Node | null) && !isActive(box)) {
+                close();
+            }
+        },
+        closed,
+    );
     box.setAttribute("aria-labelledby", message.id);
     notice.style.cssText = "position: fixed; inset: 1em 1em auto; margin: auto; max-width: 30em; z-index: 2147483647";
     box.style.cssText = "display: block; box-sizing: border-box; width: 100%; margin-bottom: 1em";
@@ -143,7 +149,9 @@ export class RemovedRows {
         // By then the page has rendered. It may have given the focus to another element, or this control to another row.
         queueMicrotask(() => {
             const active = activeElement();
-            const hasLostFocus = focused ? !active || active === element : !active && path[0]?.element.isConnected === false;
+            const hasLostFocus = focused
+                ? !active || active === element
+                : !active && path[0]?.element.isConnected === false;
             if (hasLostFocus && !scope.page.lists.isRemovedHere(scope.source.value)) {
                 showNotice(scope, typed, path, replaces);
             }

@@ -21,14 +21,16 @@ import { AddedRow, RejectedRow } from "./added-row.js";
 import { NewRow } from "./new-row.js";
 import { Removals } from "./removals.js";
 
-type ArrayNode = TreeNode & readonly unknown[] & Pick<TreeArrayNode,
-    "removeAt" | "moveToIndex"> & { insertAt(index: number, content: unknown): void };
+type ArrayNode = TreeNode &
+    readonly unknown[] &
+    Pick<TreeArrayNode, "removeAt" | "moveToIndex"> & { insertAt(index: number, content: unknown): void };
 
 const REMOVING_LOOK = `
 [data-thalweg-removing] { opacity: 0.6; }
 [data-thalweg-removing], [data-thalweg-removing] :is(input, textarea, select) { text-decoration: line-through; }`;
 
-const focusRow = (row: Form | undefined) => row?.root.querySelector<HTMLElement>(":is(input, textarea, select):enabled")?.focus();
+const focusRow = (row: Form | undefined) =>
+    row?.root.querySelector<HTMLElement>(":is(input, textarea, select):enabled")?.focus();
 
 /** An element with `data-rows` and a `template`. Each row is a form. */
 export class Rows {
@@ -45,9 +47,14 @@ export class Rows {
     #array: ArrayNode | undefined;
     #unwatch: Unsubscribe | undefined;
 
-    constructor(readonly form: Form, private readonly element: HTMLElement) {
+    constructor(
+        readonly form: Form,
+        private readonly element: HTMLElement,
+    ) {
         this.name = element.getAttribute("data-rows")!;
-        this.#removals = new Removals(form.container, (index, create) => this.#edit(() => focusRow(this.#insert(create(), index)?.form)));
+        this.#removals = new Removals(form.container, (index, create) =>
+            this.#edit(() => focusRow(this.#insert(create(), index)?.form)),
+        );
         const type = form.source.slot(this.name)?.type;
         if (type !== "array" && !Array.isArray(form.source.slot(this.name)?.get())) {
             console.warn(`Thalweg shows no rows for "${this.name}", because the node has no array with this name.`);
@@ -59,7 +66,10 @@ export class Rows {
             throw invalidArgument(`the template of the rows "${this.name}" must have an element`);
         }
         this.#rendered = [...element.querySelectorAll<HTMLElement>(":scope > [data-thalweg-row]")];
-        this.#closed.signal.addEventListener("abort", form.source.watch(this.name, () => this.refresh()));
+        this.#closed.signal.addEventListener(
+            "abort",
+            form.source.watch(this.name, () => this.refresh()),
+        );
         form.root.addEventListener("click", (event) => this.#click(event), this.#closed);
         form.page.lists.bound.add(this);
     }
@@ -69,11 +79,16 @@ export class Rows {
     }
 
     findButtons(): void {
-        this.#buttons.set(this.form, this.form.own("[data-add]").filter((button) => button.getAttribute("data-add") === this.name));
+        this.#buttons.set(
+            this.form,
+            this.form.own("[data-add]").filter((button) => button.getAttribute("data-add") === this.name),
+        );
     }
 
     findNewRow(): void {
-        const element = this.form.own<HTMLElement>("[data-new-row]").find(({ dataset }) => dataset.newRow === this.name);
+        const element = this.form
+            .own<HTMLElement>("[data-new-row]")
+            .find(({ dataset }) => dataset.newRow === this.name);
         if (element !== this.#newRow?.element) {
             this.#newRow?.close();
             this.#newRow = element && new NewRow(this.form, this.name, element, () => this.#edit(() => this.#add()));
@@ -107,7 +122,11 @@ export class Rows {
     refreshButtons(form: Form): void {
         this.#buttons.get(form)?.forEach((button) => {
             // Cancel could not take these back.
-            const group = button.hasAttribute("data-remove") ? undefined : form === this.form ? form.page.groups.of(button) : this.#group();
+            const group = button.hasAttribute("data-remove")
+                ? undefined
+                : form === this.form
+                  ? form.page.groups.of(button)
+                  : this.#group();
             group?.warn(`a button that adds or moves a row of "${this.name}" is disabled`);
             setEnabled(button, this.form.allows(this.name) && !group);
         });
@@ -136,19 +155,33 @@ export class Rows {
     markOf(node: unknown): Kept {
         const { source } = this.#rows.get(node)!;
         const key = [source.structure, ...source.path(true), ""].join("/");
-        return { name: this.name, text: "", key, context: JSON.stringify(Object.values(node as object).filter((each) => !isNode(each))) };
+        return {
+            name: this.name,
+            text: "",
+            key,
+            context: JSON.stringify(Object.values(node as object).filter((each) => !isNode(each))),
+        };
     }
 
     restoreRemovals(): void {
         const group = this.#group();
         if (group && !group.isHidden) {
-            this.#rows.forEach((_, node) => this.form.page.unsaved.takeBlank(this.markOf(node)) && group.setRemoving(node, this, true));
+            this.#rows.forEach(
+                (_, node) => this.form.page.unsaved.takeBlank(this.markOf(node)) && group.setRemoving(node, this, true),
+            );
         }
     }
 
     #isIrreversible(): boolean {
         const { source, options } = this.form;
-        return options.irreversible?.includes(source.storedPath(this.name).filter((key) => typeof key === "string").join(".")) === true;
+        return (
+            options.irreversible?.includes(
+                source
+                    .storedPath(this.name)
+                    .filter((key) => typeof key === "string")
+                    .join("."),
+            ) === true
+        );
     }
 
     /** Adds a rejected row again, with the values that the user has given it since. Returns whether that has succeeded. */
@@ -164,7 +197,10 @@ export class Rows {
     }
 
     /** Removes a row, and offers Undo unless the user has answered a question. */
-    removeNode(node: unknown, button = this.#buttons.get(this.#rows.get(node)!)?.find((each) => each.hasAttribute("data-remove"))): void {
+    removeNode(
+        node: unknown,
+        button = this.#buttons.get(this.#rows.get(node)!)?.find((each) => each.hasAttribute("data-remove")),
+    ): void {
         const array = this.#array!;
         this.#rows.get(node)!.discard();
         this.form.page.pending.set(node, undefined);
@@ -178,7 +214,7 @@ export class Rows {
     /** Follows the array that the field has now. */
     refresh(): void {
         const value = this.form.source.slot(this.name)?.get();
-        const array = isNode(value) && Array.isArray(value) ? value as unknown as ArrayNode : undefined;
+        const array = isNode(value) && Array.isArray(value) ? (value as unknown as ArrayNode) : undefined;
         if (array !== this.#array || this.#rendered.length > 0) {
             this.#unwatch?.();
             this.#array = array;
@@ -217,7 +253,11 @@ export class Rows {
         this.#rows.forEach((row, node) => present.has(node) || this.#remove(node, row));
         const active = activeElement(this.element.ownerDocument);
         const roots = nodes.flatMap((node) => this.#rows.get(node)?.root ?? []);
-        const staying = inOrder(roots, this.element, roots.find((root) => root.matches(":focus-within")));
+        const staying = inOrder(
+            roots,
+            this.element,
+            roots.find((root) => root.matches(":focus-within")),
+        );
         let next: Element | null = null;
         for (const node of nodes.toReversed()) {
             const root = this.#rows.get(node)?.root ?? this.#create(node);
@@ -242,10 +282,13 @@ export class Rows {
     }
 
     #create(node: unknown): HTMLElement {
-        const root = this.element.ownerDocument.importNode(this.#template.content.firstElementChild!, true) as HTMLElement;
+        const root = this.element.ownerDocument.importNode(
+            this.#template.content.firstElementChild!,
+            true,
+        ) as HTMLElement;
         separateRadios(root);
         // A copy of the row can then be bound, like a rendered one.
-        root.dataset.thalwegRow = isNode(node) && identifierOf(node) || "";
+        root.dataset.thalwegRow = (isNode(node) && identifierOf(node)) || "";
         return markAdded(root);
     }
 
@@ -264,8 +307,10 @@ export class Rows {
             return;
         }
         event.preventDefault();
-        const repeatable = owner === this.form
-            ? !this.#newRow && this.form.options.newRow !== undefined : !button.hasAttribute("data-remove");
+        const repeatable =
+            owner === this.form
+                ? !this.#newRow && this.form.options.newRow !== undefined
+                : !button.hasAttribute("data-remove");
         const group = button.hasAttribute("data-remove") ? this.#group() : undefined;
         const node = owner.source.value;
         const question = button.hasAttribute("data-remove") && this.#isIrreversible() ? REMOVE_FOR_GOOD : undefined;
@@ -305,8 +350,10 @@ export class Rows {
         return rowContent(list, (name) => {
             const slot = rowSlot(list, name, undefined);
             if (slot && !slot.empty && !slot.fixed && !["boolean", "array", "map"].includes(slot.type!)) {
-                throw new TypeError(`its rows require the field "${name}", `
-                    + "so data-add needs controls in an element with data-new-row, or the option newRow");
+                throw new TypeError(
+                    `its rows require the field "${name}", ` +
+                        "so data-add needs controls in an element with data-new-row, or the option newRow",
+                );
             }
             return undefined;
         });
@@ -341,7 +388,9 @@ export class Rows {
 
     close(): void {
         const { invalidRow } = this.form.page;
-        invalidRow.waiting.forEach((work) => work instanceof RejectedRow && work.list === this && invalidRow.end(work, "return"));
+        invalidRow.waiting.forEach(
+            (work) => work instanceof RejectedRow && work.list === this && invalidRow.end(work, "return"),
+        );
         this.form.page.lists.bound.delete(this);
         this.#closed.abort();
         this.#removals.clear();

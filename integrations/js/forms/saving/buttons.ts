@@ -24,9 +24,16 @@ function valueOf(button: HTMLButtonElement, slot: Slot, buttons: readonly HTMLBu
     const { value } = button;
     const type = slot.type ?? typeof slot.get();
     if (type === "boolean" && value !== "") {
-        return parseBoolean(value, buttons.filter((each) => nameOf(each) === nameOf(button)).map((each) => each.value));
+        return parseBoolean(
+            value,
+            buttons.filter((each) => nameOf(each) === nameOf(button)).map((each) => each.value),
+        );
     }
-    return value === "" && slot.empty || { value: type === "boolean" ? false : type === "number" ? Number(value) : value };
+    return (
+        (value === "" && slot.empty) || {
+            value: type === "boolean" ? false : type === "number" ? Number(value) : value,
+        }
+    );
 }
 
 export const CONFIRMATION = "data-thalweg-confirm";
@@ -41,8 +48,10 @@ export const CONFIRMATION = "data-thalweg-confirm";
 export function isConfirmed(button: Element, form: Form, otherwise?: Problem): boolean {
     const question = button.getAttribute(CONFIRMATION);
     const warning = form.page.lists.isDisplaced(form.source.value, button) ? `${form.describe(ROW_DISPLACED)} ` : "";
-    return question === null && !warning && !otherwise
-        || button.ownerDocument.defaultView!.confirm(warning + (question || form.describe(otherwise ?? CONFIRM)));
+    return (
+        (question === null && !warning && !otherwise) ||
+        button.ownerDocument.defaultView!.confirm(warning + (question || form.describe(otherwise ?? CONFIRM)))
+    );
 }
 
 /** The buttons of a form that have `data-set`. */
@@ -78,13 +87,20 @@ export class Buttons {
         form.typed().forEach((field) => (!button.formNoValidate || field.ready) && field.finish());
         // An outdated rejection must not count as an invalid control.
         form.page.wrote(undefined);
-        const controls = [...form.root.querySelectorAll<HTMLInputElement>(INPUTS),
-            ...form.own<HTMLInputElement>(":is(input, textarea, select)[form]")];
+        const controls = [
+            ...form.root.querySelectorAll<HTMLInputElement>(INPUTS),
+            ...form.own<HTMLInputElement>(":is(input, textarea, select)[form]"),
+        ];
         if (button.formNoValidate) {
             this.#set(button);
-        } else if (controls.every((control) => form.isInNewRow(control) || control.reportValidity()) && this.#isComplete()) {
+        } else if (
+            controls.every((control) => form.isInNewRow(control) || control.reportValidity()) &&
+            this.#isComplete()
+        ) {
             // A draft is accepted or rejected as a whole.
-            return form.container.dirty && !isDraft(form.container) ? void this.#setWhenAccepted(button) : this.#set(button);
+            return form.container.dirty && !isDraft(form.container)
+                ? void this.#setWhenAccepted(button)
+                : this.#set(button);
         }
     }
 
@@ -102,7 +118,10 @@ export class Buttons {
         const click = { name: nameOf(button), text: button.textContent.trim() || button.value };
         const ended = new AbortController();
         let isRejected = false;
-        const stop = all(page.unsaved.wait(click), page.outcomes.on((outcome) => (isRejected ||= outcome === "shown")));
+        const stop = all(
+            page.unsaved.wait(click),
+            page.outcomes.on((outcome) => (isRejected ||= outcome === "shown")),
+        );
         const end = () => {
             ended.abort();
             this.#waiting.delete(click.name);
@@ -114,13 +133,18 @@ export class Buttons {
         const repeated = page.repetition.fields;
         let failed = false;
         while (container.dirty && !failed && !isRejected) {
-            failed = await page.outcomes.despite(["corrected", "repeated"], () => container.synced(ended)).then(() => false, () => true);
+            failed = await page.outcomes
+                .despite(["corrected", "repeated"], () => container.synced(ended))
+                .then(
+                    () => false,
+                    () => true,
+                );
         }
         if (ended.signal.aborted) {
             return;
         }
         // The user knew of a value that was being repeated when they pressed the button.
-        const isKnown = (field: Field) => field.problem === BLOCKED || repeated.includes(field) && field.refused;
+        const isKnown = (field: Field) => field.problem === BLOCKED || (repeated.includes(field) && field.refused);
         if (!failed && !isRejected && page.unsaved.typedIn(root).every(isKnown)) {
             this.#set(button);
         } else if (!isRejected) {
@@ -143,7 +167,10 @@ export class Buttons {
             }
             const ids = recordIds(form.container);
             slot.set(parsed.value);
-            form.page.pending.set(button, { kind: "button", ids: [...form.page.pending.of("button", button)?.ids ?? [], ...ids()] });
+            form.page.pending.set(button, {
+                kind: "button",
+                ids: [...(form.page.pending.of("button", button)?.ids ?? []), ...ids()],
+            });
         });
         if (problem) {
             form.page.report(problem);

@@ -24,8 +24,14 @@ export class Decisions {
     readonly earlier: EarlierEdits;
 
     /** @param fields the bound ones */
-    constructor(private readonly container: Container, private readonly page: Page, private readonly fields: ReadonlySet<Field>) {
-        this.earlier = new EarlierEdits(container, page, fields, (rejected, recalled) => this.#reject(rejected, recalled));
+    constructor(
+        private readonly container: Container,
+        private readonly page: Page,
+        private readonly fields: ReadonlySet<Field>,
+    ) {
+        this.earlier = new EarlierEdits(container, page, fields, (rejected, recalled) =>
+            this.#reject(rejected, recalled),
+        );
     }
 
     watch(): Unsubscribe {
@@ -72,7 +78,10 @@ export class Decisions {
     #reject(rejected: RejectedEdit, recalled: Recalled): void {
         const row = recalled.row ?? this.page.pending.all("row").find((each) => each.isRejectedBy(rejected));
         const facts = this.#factsOf(rejected, { ...recalled, row });
-        const waiting = facts.problem.code === INVALID_ROW ? row ?? (recalled.isPast ? undefined : this.#heldWords(rejected)) : undefined;
+        const waiting =
+            facts.problem.code === INVALID_ROW
+                ? (row ?? (recalled.isPast ? undefined : this.#heldWords(rejected)))
+                : undefined;
         const { outcome, actions } = route({ ...facts, waiting });
         this.page.pending.set(row?.form?.source.value, undefined);
         if (outcome === "shown" && isPressed()) {
@@ -85,7 +94,10 @@ export class Decisions {
             if (actions.some(({ type }) => type === "return")) {
                 this.page.clearReport();
             }
-            this.container.connected().then(() => this.#settleSoon(), () => {});
+            this.container.connected().then(
+                () => this.#settleSoon(),
+                () => {},
+            );
         } else {
             this.page.outcomes.tell(outcome);
         }
@@ -93,7 +105,8 @@ export class Decisions {
 
     /* Makes an editor keep its words, if they are all that is rejected. */
     #heldWords({ edits }: RejectedEdit): WaitingWork | undefined {
-        const [, hold] = [...displaysOf(this.container).editors].find(([text]) => edits.every((edit) => isEditOf(edit, text))) ?? [];
+        const [, hold] =
+            [...displaysOf(this.container).editors].find(([text]) => edits.every((edit) => isEditOf(edit, text))) ?? [];
         return hold?.();
     }
 
@@ -106,26 +119,38 @@ export class Decisions {
         const problem = problemOf(rejected);
         return {
             // Only the merge of a draft sends its edits again.
-            problem: problem.code === INVALID_ROW && !isDraft(this.container) ? invalidRow.reject(rejected, problem, isPast) : problem,
+            problem:
+                problem.code === INVALID_ROW && !isDraft(this.container)
+                    ? invalidRow.reject(rejected, problem, isPast)
+                    : problem,
             path: rejected.field,
             entered: rejected.edits.filter((edit) => !isClicked(edit)),
-            row: row?.isCorrected || row?.entered && row.list.newRow?.isEmpty ? row : undefined,
-            saves: [...pending.all("save").filter(({ group }) => group.isTakenBack(reverted)),
-                ...groups.map((group) => ({ group, left: false, earlier: true }))],
+            row: row?.isCorrected || (row?.entered && row.list.newRow?.isEmpty) ? row : undefined,
+            saves: [
+                ...pending.all("save").filter(({ group }) => group.isTakenBack(reverted)),
+                ...groups.map((group) => ({ group, left: false, earlier: true })),
+            ],
             candidates,
         };
     }
 
     #candidateOf(field: Field, rejected: RejectedEdit): Candidate {
         const { pending, lists } = this.page;
-        const { name, group, scope: { source } } = field;
+        const {
+            name,
+            group,
+            scope: { source },
+        } = field;
         // A draft keeps its edits, and its rows their places.
         const draft = isDraft(this.container);
         const edit = draft ? undefined : pending.of("field", field);
         const isString = field.string !== undefined;
         const isAtPath = (isString || endsWithName(rejected.field, name)) && field.paths().includes(rejected.field!);
         return {
-            field, name, isString, group,
+            field,
+            name,
+            isString,
+            group,
             get label() {
                 return originOf(field.controls).label ?? name;
             },
@@ -153,7 +178,10 @@ export class Decisions {
                 return action.row.list.addAgain(action.row) ? undefined : page.unsaved.giveBack(action.row.value);
             case "wait":
                 page.invalidRow.wait(action.work, problem, page.anyScope);
-                return markShown(container, rejected, { withWork: true, settled: () => !page.invalidRow.waiting.includes(action.work) });
+                return markShown(container, rejected, {
+                    withWork: true,
+                    settled: () => !page.invalidRow.waiting.includes(action.work),
+                });
             case "refill":
                 return action.row.list.newRow!.refill(action.row.entered!, rejected, problem);
             case "endSave":
@@ -162,14 +190,18 @@ export class Decisions {
                 return action.group.explain(problem);
             case "hide":
                 return rejected.edits.forEach((edit) => {
-                    const own = candidates.filter(({ field, edits }) => action.fields.includes(field) && edits?.includes(edit));
+                    const own = candidates.filter(
+                        ({ field, edits }) => action.fields.includes(field) && edits?.includes(edit),
+                    );
                     const fields = own.length > 0 ? own.map(({ field }) => field) : action.fields;
                     const unsaved = () => fields.some((field) => field.typed || field.waitsForRow);
                     const writes = this.#writes;
                     const isObsolete = () => outcome === "corrected" || entered.length === 0 || this.#writes > writes;
                     // The device keeps an open question itself.
-                    const settled = problem.code === LATE_WRITE ? () => true : unsaved() ? () => !unsaved() : isObsolete;
-                    const withWork = action.withWork || own.some(({ isString }) => !isString || problem.code === INVALID_ROW);
+                    const settled =
+                        problem.code === LATE_WRITE ? () => true : unsaved() ? () => !unsaved() : isObsolete;
+                    const withWork =
+                        action.withWork || own.some(({ isString }) => !isString || problem.code === INVALID_ROW);
                     markShown(container, { edits: [edit] }, { withWork, settled });
                 });
             case "report":

@@ -32,8 +32,11 @@ function rejectionsOf(item: ReturnedItem): RejectedEdit[] {
     const found: (RejectedEdit & { readonly edits: UnsentEdit[] })[] = [];
     for (const edit of item.edits) {
         const isCause = edit.reason === item.reason;
-        if (found.length === 0 || isCause && stepOf(edit) === 0 && item.code !== LATE_WRITE && !edit.places.some(isInText)) {
-            found.push({ ...isCause ? edit : item, edits: [] });
+        if (
+            found.length === 0 ||
+            (isCause && stepOf(edit) === 0 && item.code !== LATE_WRITE && !edit.places.some(isInText))
+        ) {
+            found.push({ ...(isCause ? edit : item), edits: [] });
         }
         found.at(-1)!.edits.push(edit);
     }
@@ -50,7 +53,9 @@ export class EarlierEdits {
 
     /** @param fields the bound ones */
     constructor(
-        private readonly container: Container, private readonly page: Page, private readonly fields: ReadonlySet<Field>,
+        private readonly container: Container,
+        private readonly page: Page,
+        private readonly fields: ReadonlySet<Field>,
         private readonly reject: (rejected: RejectedEdit, recalled: Recalled) => void,
     ) {}
 
@@ -91,18 +96,34 @@ export class EarlierEdits {
         if (this.#isDue && !page.unsaved.isRestoring && !container.disposed) {
             this.#isDue = false;
             const listed = this.#work.flatMap(({ edits }) => edits);
-            const isOpen = (edit: UnsentEdit) => !this.#taken.has(edit.id) && !markOf(container, edit)?.withWork && stepOf(edit) !== undefined;
-            const open = this.#work.flatMap(({ items }) => items)
-                .filter(({ code, edits, takenOver }) => !takenOver && (code === LATE_WRITE || isEarlier(container, edits[0]!)))
-                .flatMap((item) => rejectionsOf(item).map((rejected) =>
-                    ({ rejected, past: item.document, edits: rejected.edits.filter(isOpen), index: listed.indexOf(rejected.edits[0]!) })))
-                .filter(({ edits }) => edits.length > 0).sort((one, other) => one.index - other.index);
+            const isOpen = (edit: UnsentEdit) =>
+                !this.#taken.has(edit.id) && !markOf(container, edit)?.withWork && stepOf(edit) !== undefined;
+            const open = this.#work
+                .flatMap(({ items }) => items)
+                .filter(
+                    ({ code, edits, takenOver }) =>
+                        !takenOver && (code === LATE_WRITE || isEarlier(container, edits[0]!)),
+                )
+                .flatMap((item) =>
+                    rejectionsOf(item).map((rejected) => ({
+                        rejected,
+                        past: item.document,
+                        edits: rejected.edits.filter(isOpen),
+                        index: listed.indexOf(rejected.edits[0]!),
+                    })),
+                )
+                .filter(({ edits }) => edits.length > 0)
+                .sort((one, other) => one.index - other.index);
             const pending = open.length > 0 ? this.#pending() : [];
             for (const { rejected, past, edits, index } of open) {
                 const told = this.#told.get(edits[0]!.id);
                 // Without a status, the user could never dismiss an old reason.
-                const tells = told === undefined ? displaysOf(container).statuses > 0 && isEarlier(container, edits[0]!) : !told;
-                this.#recall({ rejected: { ...rejected, edits }, past, edits, following: [...listed.slice(index), ...pending] }, tells);
+                const tells =
+                    told === undefined ? displaysOf(container).statuses > 0 && isEarlier(container, edits[0]!) : !told;
+                this.#recall(
+                    { rejected: { ...rejected, edits }, past, edits, following: [...listed.slice(index), ...pending] },
+                    tells,
+                );
             }
         }
         settleShown(container, this.#work);
@@ -120,11 +141,17 @@ export class EarlierEdits {
             const taken = fields.has(field.key()) ? [] : recallField(field, earlier, obsolete);
             taken.forEach(({ id }) => (this.#taken.add(id), fields.set(field.key(), field)));
         }
-        const row = [...page.lists.bound].map((list) => list.form.allows(list.name) && recallRow(list, earlier)).find(Boolean) || undefined;
+        const row =
+            [...page.lists.bound]
+                .map((list) => list.form.allows(list.name) && recallRow(list, earlier))
+                .find(Boolean) || undefined;
         const rest = rejected.edits.filter((edit) => !obsolete.has(edit));
         if (fields.size > 0 && rejected.code === INVALID_VALUE) {
-            (past?.unsentEdits ?? following).toReversed()
-                .forEach((edit) => bound.forEach((field) => writesTo(field, [edit]).length > 0 && page.repetition.wroteEarlier(field)));
+            (past?.unsentEdits ?? following)
+                .toReversed()
+                .forEach((edit) =>
+                    bound.forEach((field) => writesTo(field, [edit]).length > 0 && page.repetition.wroteEarlier(field)),
+                );
         }
         markShown(container, { edits: [...obsolete] }, { withWork: true, settled: () => true });
         if (rest.length === 0 && !past) {

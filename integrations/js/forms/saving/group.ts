@@ -47,9 +47,12 @@ export const watchUnboundButtons = (): Unsubscribe => capture(["click"], warnIfU
 function warnIfUnbound({ target }: Event): void {
     const button = (target as Partial<Element>).closest?.(SAVE);
     if (button && isButton(button) && !bound.has(button)) {
-        console.warn("Thalweg: this Save button is in no bound form, so it saves nothing, and no field waits for it. "
-            + "If a library renders its dialog outside thalweg-document, "
-            + "put another one with the same name around the dialog's form.", button);
+        console.warn(
+            "Thalweg: this Save button is in no bound form, so it saves nothing, and no field waits for it. " +
+                "If a library renders its dialog outside thalweg-document, " +
+                "put another one with the same name around the dialog's form.",
+            button,
+        );
     }
 }
 
@@ -57,7 +60,8 @@ function warnIfUnbound({ target }: Event): void {
 export function areaOf(button: HTMLElement, root: HTMLElement): HTMLElement {
     try {
         const area = button.dataset.thalwegSave
-            ? button.closest<HTMLElement>(button.dataset.thalwegSave) : button.parentElement!.closest<HTMLElement>(SAVE);
+            ? button.closest<HTMLElement>(button.dataset.thalwegSave)
+            : button.parentElement!.closest<HTMLElement>(SAVE);
         return area && root.contains(area) ? area : root;
     } catch {
         return root;
@@ -83,9 +87,16 @@ export class Group {
     #waitsForRow = false;
     #waitingTimer: ReturnType<typeof setTimeout> | undefined;
 
-    constructor(readonly form: Form, readonly element: HTMLElement) {
-        this.#reason = new Note("error", [], (note) => (this.#button()?.parentElement ?? element).append(note),
-            () => (element === form.root ? form.noteFor("error", "") : undefined));
+    constructor(
+        readonly form: Form,
+        readonly element: HTMLElement,
+    ) {
+        this.#reason = new Note(
+            "error",
+            [],
+            (note) => (this.#button()?.parentElement ?? element).append(note),
+            () => (element === form.root ? form.noteFor("error", "") : undefined),
+        );
         form.page.groups.add(this);
         element.ownerDocument.addEventListener("keypress", recordEnter, true);
         const dialog = element.closest("dialog");
@@ -99,31 +110,51 @@ export class Group {
         form.page.restoreGroupsSoon();
         // By then its controls are bound.
         setTimeout(() => this.#warnOfTexts());
-        element.addEventListener("input", () => {
-            this.#next = undefined;
-            if (this.#waitsForRow) {
-                this.#show(undefined);
-            }
-        }, this.#closed);
-        // A widget that uses the key prevents this event.
-        element.addEventListener("keypress", (event) => {
-            const input = event.target as HTMLInputElement;
-            if (event.key === "Enter" && !event.defaultPrevented && input.localName === "input"
-                && !/submit|reset|button|image|file/.test(input.type) && this.#has(input)) {
-                event.preventDefault();
-                if (!event.repeat) {
-                    this.#button()?.click();
+        element.addEventListener(
+            "input",
+            () => {
+                this.#next = undefined;
+                if (this.#waitsForRow) {
+                    this.#show(undefined);
                 }
-            }
-        }, this.#closed);
-        element.addEventListener("click", (event) => {
-            // The browser would reset the whole form.
-            if (element.localName !== "form" && !event.defaultPrevented
-                && this.#has((event.target as Element).closest("[type=reset]") ?? undefined)) {
-                event.preventDefault();
-                this.cancel();
-            }
-        }, this.#closed);
+            },
+            this.#closed,
+        );
+        // A widget that uses the key prevents this event.
+        element.addEventListener(
+            "keypress",
+            (event) => {
+                const input = event.target as HTMLInputElement;
+                if (
+                    event.key === "Enter" &&
+                    !event.defaultPrevented &&
+                    input.localName === "input" &&
+                    !/submit|reset|button|image|file/.test(input.type) &&
+                    this.#has(input)
+                ) {
+                    event.preventDefault();
+                    if (!event.repeat) {
+                        this.#button()?.click();
+                    }
+                }
+            },
+            this.#closed,
+        );
+        element.addEventListener(
+            "click",
+            (event) => {
+                // The browser would reset the whole form.
+                if (
+                    element.localName !== "form" &&
+                    !event.defaultPrevented &&
+                    this.#has((event.target as Element).closest("[type=reset]") ?? undefined)
+                ) {
+                    event.preventDefault();
+                    this.cancel();
+                }
+            },
+            this.#closed,
+        );
     }
 
     get #sent(): Save | undefined {
@@ -154,14 +185,24 @@ export class Group {
 
     /* Returns the fields in the order of the page. Those of components are known only while they have a value. */
     #fields(): Field[] {
-        const controls = [...this.element.querySelectorAll(INPUTS), ...this.element === this.form.root ? this.form.own("[form]") : []];
-        return [...new Set([...controls.flatMap((control) => fieldOf(control) ?? []).filter((field) => field.group === this),
-            ...this.#typed()])];
+        const controls = [
+            ...this.element.querySelectorAll(INPUTS),
+            ...(this.element === this.form.root ? this.form.own("[form]") : []),
+        ];
+        return [
+            ...new Set([
+                ...controls.flatMap((control) => fieldOf(control) ?? []).filter((field) => field.group === this),
+                ...this.#typed(),
+            ]),
+        ];
     }
 
     #warnOfTexts(): void {
         for (const element of this.element.querySelectorAll("input, textarea, thalweg-editor")) {
-            if ((element.localName === "thalweg-editor" || fieldOf(element)?.string !== undefined) && this.#has(element)) {
+            if (
+                (element.localName === "thalweg-editor" || fieldOf(element)?.string !== undefined) &&
+                this.#has(element)
+            ) {
                 const name = element.getAttribute("name") ?? element.getAttribute("text") ?? element.id;
                 this.warn(`the text "${name}" is saved with each keystroke`);
             }
@@ -191,7 +232,9 @@ export class Group {
     warn(message: string): void {
         if (!this.#warned.has(message)) {
             this.#warned.add(message);
-            console.warn(`Thalweg: ${message}, because it cannot wait for data-thalweg-save. Move it out of what that button saves.`);
+            console.warn(
+                `Thalweg: ${message}, because it cannot wait for data-thalweg-save. Move it out of what that button saves.`,
+            );
         }
     }
 
@@ -218,8 +261,12 @@ export class Group {
     setRemoving(node: unknown, list: Rows, removing: boolean): void {
         if (removing ? this.#rows.set(node, list) : this.#rows.delete(node)) {
             const stop = this.#stopWaiting;
-            this.#stopWaiting = all(...Array.from(this.#rows,
-                ([each, rows]) => rows.rootOf(each) && this.form.page.unsaved.wait(rows.markOf(each))));
+            this.#stopWaiting = all(
+                ...Array.from(
+                    this.#rows,
+                    ([each, rows]) => rows.rootOf(each) && this.form.page.unsaved.wait(rows.markOf(each)),
+                ),
+            );
             stop?.();
             this.#next = undefined;
             list.showRemoving(node);
@@ -227,8 +274,9 @@ export class Group {
     }
 
     #click(event: MouseEvent, button: HTMLButtonElement): void {
-        const isMeant = !event.defaultPrevented
-            && (event.detail > 0 || !enterIn || enterIn === button || this.#has(enterIn) && !this.#answered);
+        const isMeant =
+            !event.defaultPrevented &&
+            (event.detail > 0 || !enterIn || enterIn === button || (this.#has(enterIn) && !this.#answered));
         this.#answered = false;
         event.preventDefault();
         if (isMeant && acceptClick(event, button) && isConfirmed(button, this.form)) {
@@ -244,7 +292,8 @@ export class Group {
         }
         const { container, page } = this.form;
         const rows = new Map(this.#rows);
-        const isRemoved = ({ place }: Field) => [...rows].some(([node, list]) => list.rootOf(node)?.contains(place ?? null));
+        const isRemoved = ({ place }: Field) =>
+            [...rows].some(([node, list]) => list.rootOf(node)?.contains(place ?? null));
         page.scripts.check();
         const kept = this.#fields().filter((field) => !isRemoved(field));
         page.wrote(undefined);
@@ -253,21 +302,27 @@ export class Group {
         const controls = kept.flatMap((field) => field.controls as Partial<HTMLInputElement>[]);
         const unready = kept.find((field) => field.typed && !field.staged);
         if (unready) {
-            return isAway ? undefined : (unready.element ?? unready.place as HTMLElement | undefined)?.focus();
+            return isAway ? undefined : (unready.element ?? (unready.place as HTMLElement | undefined))?.focus();
         }
         const check = isAway ? "checkValidity" : "reportValidity";
-        if (!button.formNoValidate && !button.form?.hasAttribute("novalidate")
-            && !controls.every((control) => control[check]?.() ?? true)) {
+        if (
+            !button.formNoValidate &&
+            !button.form?.hasAttribute("novalidate") &&
+            !controls.every((control) => control[check]?.() ?? true)
+        ) {
             return;
         }
-        const fields = this.writing = kept.filter((field) => field.typed);
+        const fields = (this.writing = kept.filter((field) => field.typed));
         const first = fields[0] ?? [...rows.values()].map(({ form, name }) => ({ scope: form, name }))[0];
         const ids = recordIds(container);
-        const problem = [...rows.values()].some(({ form, name }) => !form.allows(name)) ? BLOCKED
-            : first?.scope.attempt(first.name, () => container.edit(() => {
-                fields.forEach((field) => field.storeStaged());
-                rows.forEach((list, node) => list.removeNode(node));
-            }));
+        const problem = [...rows.values()].some(({ form, name }) => !form.allows(name))
+            ? BLOCKED
+            : first?.scope.attempt(first.name, () =>
+                  container.edit(() => {
+                      fields.forEach((field) => field.storeStaged());
+                      rows.forEach((list, node) => list.removeNode(node));
+                  }),
+              );
         this.writing = [];
         fields.forEach((field) => field.endStaged(problem ? undefined : ids()));
         if (problem) {
@@ -301,8 +356,11 @@ export class Group {
             return this.#save(next, !this.#has(activeElement()));
         }
         // A listener may leave the page, so the event waits for the Save of later changes.
-        const isDone = !this.holds() && element.dispatchEvent(new element.ownerDocument.defaultView!.Event("thalweg-saved",
-            { bubbles: true, cancelable: true }));
+        const isDone =
+            !this.holds() &&
+            element.dispatchEvent(
+                new element.ownerDocument.defaultView!.Event("thalweg-saved", { bubbles: true, cancelable: true }),
+            );
         const dialog = element.closest("dialog");
         const isOnly = this.form.page.groups.all.every((each) => each === this || !dialog?.contains(each.element));
         if (isDone && !sent.left && isOnly && !dialog?.contains(element.closest("[data-rows]"))) {
@@ -316,7 +374,7 @@ export class Group {
     }
 
     #returnedRows(): [unknown, Rows][] {
-        return [...this.#sent?.rows ?? []].filter(([node, list]) => list.rootOf(node));
+        return [...(this.#sent?.rows ?? [])].filter(([node, list]) => list.rootOf(node));
     }
 
     /** Ends the rejected Save, and marks its rows again. */
@@ -355,7 +413,8 @@ export class Group {
         }
         if (this.#next) {
             this.#typed().forEach((field) =>
-                this.form.page.unsaved.giveBack({ ...field.detached(field.kept().text), cause: "reasonOvertaken" }));
+                this.form.page.unsaved.giveBack({ ...field.detached(field.kept().text), cause: "reasonOvertaken" }),
+            );
         }
         this.#next = undefined;
         this.#rows.forEach((list, node) => this.setRemoving(node, list, false));

@@ -16,12 +16,16 @@ export class Groups {
 
     delete(group: Group): void {
         // The component that renders a dialog can have its fields, whose bindings then go on.
-        group.form.page.unsaved.typed.filter((field) => field.group === group).forEach((field) => queueMicrotask(() => {
-            const dialog = field.findDialog();
-            if (dialog) {
-                onDismissal(dialog, () => field.group === group && field.discard());
-            }
-        }));
+        group.form.page.unsaved.typed
+            .filter((field) => field.group === group)
+            .forEach((field) =>
+                queueMicrotask(() => {
+                    const dialog = field.findDialog();
+                    if (dialog) {
+                        onDismissal(dialog, () => field.group === group && field.discard());
+                    }
+                }),
+            );
         if (this.#groups.get(group.element) === group) {
             this.#groups.delete(group.element);
         }
@@ -30,8 +34,9 @@ export class Groups {
     /** Returns the innermost group around an element, or that of the form which its attribute `form` names. */
     of(element: Element | undefined): Group | undefined {
         for (let at = this.#groups.size > 0 ? element : undefined; at; at = at.parentElement ?? undefined) {
-            const group = this.#groups.get(at)
-                ?? (at === element && at.hasAttribute("form") ? this.#groups.get((at as Control).form!) : undefined);
+            const group =
+                this.#groups.get(at) ??
+                (at === element && at.hasAttribute("form") ? this.#groups.get((at as Control).form!) : undefined);
             if (group) {
                 return group;
             }
@@ -41,6 +46,8 @@ export class Groups {
 
     /** Returns whether a group inside or around a form has changes that an action of this form must not overtake. That group says so. */
     objectTo(root: Element): boolean {
-        return this.all.some((group) => (root.contains(group.element) || group.element.contains(root)) && group.objects());
+        return this.all.some(
+            (group) => (root.contains(group.element) || group.element.contains(root)) && group.objects(),
+        );
     }
 }

@@ -34,7 +34,11 @@ export class InvalidRow {
     #hasRetried = false;
 
     /** @param fields the bound ones */
-    constructor(private readonly container: Container, private readonly page: Page, private readonly fields: ReadonlySet<Field>) {}
+    constructor(
+        private readonly container: Container,
+        private readonly page: Page,
+        private readonly fields: ReadonlySet<Field>,
+    ) {}
 
     /**
      * Marks the invalid fields of a rejection, and returns the problem for the values that wait.
@@ -46,8 +50,12 @@ export class InvalidRow {
         // The message refers to the marks, so it needs one that the user can see for each violation.
         let isMarked = true;
         for (const { path, reason } of violationsOf(rejected)) {
-            const found = [...this.fields].filter((field) =>
-                path !== "" && field.paths().includes(path) && !this.page.lists.hasShifted(field.scope.source.value));
+            const found = [...this.fields].filter(
+                (field) =>
+                    path !== "" &&
+                    field.paths().includes(path) &&
+                    !this.page.lists.hasShifted(field.scope.source.value),
+            );
             isMarked &&= found.some(({ group }) => !group?.isHidden);
             for (const field of found) {
                 field.markInvalid({ code, reason });
@@ -57,7 +65,7 @@ export class InvalidRow {
         if (!isMarked) {
             this.fields.forEach((field) => this.#watched.set(field, field.context()));
         }
-        this.#mayBeCorrected ||= isPast || this.container.dirty && !this.#hasRetried;
+        this.#mayBeCorrected ||= isPast || (this.container.dirty && !this.#hasRetried);
         return isMarked ? OTHER_INVALID : problem;
     }
 
@@ -79,8 +87,14 @@ export class InvalidRow {
         const { value, isShown, control } = work;
         note.set((isShown || value.text === "" ? "" : `${value.text}: `) + scope.describe(problem, control));
         // The form cannot see the correction of an attribute that it lacks.
-        note.offer(answersTo(undefined, scope, () => this.end(work, "write"),
-            () => this.end(work, "discard")).slice(problem === OTHER_INVALID ? 1 : 0));
+        note.offer(
+            answersTo(
+                undefined,
+                scope,
+                () => this.end(work, "write"),
+                () => this.end(work, "discard"),
+            ).slice(problem === OTHER_INVALID ? 1 : 0),
+        );
         wait.stop = this.page.unsaved.wait(value);
         stop?.();
     }
@@ -108,8 +122,13 @@ export class InvalidRow {
     check(): void {
         const isChanged = ([field, context]: [Field, string]) => field.context() !== context;
         const { container } = this;
-        if (this.#watched.size > 0 && !container.disposed && !container.dirty && !container.readOnly
-            && (this.#mayBeCorrected || [...this.#watched].some(isChanged))) {
+        if (
+            this.#watched.size > 0 &&
+            !container.disposed &&
+            !container.dirty &&
+            !container.readOnly &&
+            (this.#mayBeCorrected || [...this.#watched].some(isChanged))
+        ) {
             this.#watched.forEach((_, field) => this.fields.has(field) && field.markInvalid(undefined));
             this.#watched.clear();
             this.#mayBeCorrected = false;

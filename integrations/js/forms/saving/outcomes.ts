@@ -17,8 +17,12 @@ export class Outcomes {
     despite(harmless: readonly Outcome[], synced: () => Promise<void>): Promise<void> {
         const first = synced();
         const seen = [] as Outcome[];
-        return first.finally(this.on((outcome) => seen.push(outcome))).catch((error: unknown) =>
-            (seen.length > 0 && seen.every((outcome) => harmless.includes(outcome))
-                ? this.despite(harmless, synced) : Promise.reject(error)));
+        return first
+            .finally(this.on((outcome) => seen.push(outcome)))
+            .catch((error: unknown) =>
+                seen.length > 0 && seen.every((outcome) => harmless.includes(outcome))
+                    ? this.despite(harmless, synced)
+                    : Promise.reject(error),
+            );
     }
 }

@@ -37,7 +37,7 @@ export class Pending {
 
     of<Kind extends Item["kind"]>(kind: Kind, owner: unknown): ItemOf<Kind> | undefined {
         const item = this.#items.get(owner);
-        return item?.kind === kind ? item as ItemOf<Kind> : undefined;
+        return item?.kind === kind ? (item as ItemOf<Kind>) : undefined;
     }
 
     /** Adds, replaces or removes an item. */

@@ -22,11 +22,17 @@ export class Repetition {
     readonly #choices = new Map<Field, Choice>();
     #isWriting = false;
 
-    constructor(private readonly container: Container, private readonly page: Page) {}
+    constructor(
+        private readonly container: Container,
+        private readonly page: Page,
+    ) {}
 
     /** The fields of the repetition on which the service has not decided yet. */
     get fields(): Field[] {
-        return this.page.pending.all("field").filter(({ repetition }) => repetition).map(({ field }) => field);
+        return this.page.pending
+            .all("field")
+            .filter(({ repetition }) => repetition)
+            .map(({ field }) => field);
     }
 
     get isDue(): boolean {
@@ -39,8 +45,10 @@ export class Repetition {
 
     /* Returns the nodes with a refused value that is older than their latest one. */
     #due(): unknown[] {
-        const older = this.#latest.size > 0
-            ? this.#refused().filter((field) => (this.#latest.get(field.scope.source.value) ?? field) !== field) : [];
+        const older =
+            this.#latest.size > 0
+                ? this.#refused().filter((field) => (this.#latest.get(field.scope.source.value) ?? field) !== field)
+                : [];
         return [...new Set(older.map(({ scope }) => scope.source.value))];
     }
 
@@ -89,7 +97,8 @@ export class Repetition {
     settle(accepted: readonly Field[]): void {
         const due = this.#due();
         accepted.forEach((field) => field.clearRejection());
-        const problems = this.container.connectionState === "connected" ? due.flatMap((node) => this.#repeat(node)) : [];
+        const problems =
+            this.container.connectionState === "connected" ? due.flatMap((node) => this.#repeat(node)) : [];
         // An error that disappears and returns would move the form twice.
         problems.forEach(([field, problem]) => field.complain(problem));
         this.#latest.clear();
@@ -110,8 +119,11 @@ export class Repetition {
         try {
             this.container.edit(() => {
                 fields.forEach((field) => field.finish());
-                if (isChosen && fields.some((field) => !field.typed)
-                    && latest.adopt(latest.scope.source.slot(latest.name)!, choice.value)) {
+                if (
+                    isChosen &&
+                    fields.some((field) => !field.typed) &&
+                    latest.adopt(latest.scope.source.slot(latest.name)!, choice.value)
+                ) {
                     pending.editOf(latest).repetition = "sent";
                 }
             });

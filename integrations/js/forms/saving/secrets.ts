@@ -10,8 +10,11 @@ import { isEditOf, type Path } from "../model/operations.js";
 const keysOf = (path: Path) => path.filter((key) => typeof key === "string");
 
 function contains(value: unknown, keys: readonly string[]): boolean {
-    return Array.isArray(value) ? value.some((each) => contains(each, keys))
-        : keys.length === 0 ? (value ?? "") !== "" : contains(Object(value)[keys[0]!], keys.slice(1));
+    return Array.isArray(value)
+        ? value.some((each) => contains(each, keys))
+        : keys.length === 0
+          ? (value ?? "") !== ""
+          : contains(Object(value)[keys[0]!], keys.slice(1));
 }
 
 /** The fields of a container that have had a control for a secret. */
@@ -34,11 +37,16 @@ export class Secrets {
 
     #test(edit: UnsentEdit): boolean {
         const { container } = this;
-        const places = placesOf(container, edit).filter(({ path, value }) => [...this.#fields.values()].some(([structure, ...keys]) => {
-            const own = keysOf(path);
-            return isEditOf(edit, structure!) && own.every((key, i) => key === (keys[i] ?? key))
-                && (own.length >= keys.length || contains(value, keys.slice(own.length)));
-        }));
+        const places = placesOf(container, edit).filter(({ path, value }) =>
+            [...this.#fields.values()].some(([structure, ...keys]) => {
+                const own = keysOf(path);
+                return (
+                    isEditOf(edit, structure!) &&
+                    own.every((key, i) => key === (keys[i] ?? key)) &&
+                    (own.length >= keys.length || contains(value, keys.slice(own.length)))
+                );
+            }),
+        );
         // Only the place of a removal or a move has the values of its node, and not its operation.
         if (places.some(({ action }) => action === "set" || action === "insert")) {
             workHooksOf(container)?.keepNothing?.();

@@ -53,7 +53,7 @@ export class FieldEdit {
         if (this.latest && sent.text !== undefined) {
             this.#corrected.push(this.latest.ids);
         }
-        this.latest = { ...sent, seen: [...new Set([...this.latest?.seen ?? [], ...sent.seen])] };
+        this.latest = { ...sent, seen: [...new Set([...(this.latest?.seen ?? []), ...sent.seen])] };
         this.repetition = this.retriedAfter = undefined;
     }
 
@@ -63,13 +63,23 @@ export class FieldEdit {
 
     /** Returns those of some pending or rejected edits that have written the field. */
     among(edits: readonly UnsentEdit[]): UnsentEdit[] {
-        const { name, string, scope: { container, source, page } } = this.field;
+        const {
+            name,
+            string,
+            scope: { container, source, page },
+        } = this.field;
         const own = this.latest ? edits.filter((edit) => isEditOf(edit, string ?? source.structure)) : [];
         const ids = new Set([this.latest?.ids, ...this.#corrected].flat());
         const [path, mayHaveMoved] = [source.storedPath(name), page.lists.mayHaveMoved(source.value)];
         // An undo is no edit of the field, so only its path tells. That may be another row's if rows have moved.
-        return string !== undefined ? own : own.filter((edit) => this.#recalled.includes(edit.id) || (!mayHaveMoved || ids.has(edit.id))
-            && writesOf(placesOf(container, edit)).some((write) => touches(write, path, mayHaveMoved)));
+        return string !== undefined
+            ? own
+            : own.filter(
+                  (edit) =>
+                      this.#recalled.includes(edit.id) ||
+                      ((!mayHaveMoved || ids.has(edit.id)) &&
+                          writesOf(placesOf(container, edit)).some((write) => touches(write, path, mayHaveMoved))),
+              );
     }
 
     /** Returns what a rejection has to do with these edits. */
@@ -78,8 +88,9 @@ export class FieldEdit {
         const edits = this.among(rejected.edits);
         return {
             edits,
-            reverted: edits.length > 0 && (latest!.text === undefined
-                || !this.isLatest(snapshot(field.scope.source.slot(field.name)?.get()))),
+            reverted:
+                edits.length > 0 &&
+                (latest!.text === undefined || !this.isLatest(snapshot(field.scope.source.slot(field.name)?.get()))),
             corrected: this.#indexOfCorrected(rejected) >= 0,
             repeated: repetition !== undefined,
             discarded: repetition === "discarded",

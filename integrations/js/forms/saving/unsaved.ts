@@ -67,7 +67,9 @@ export class Unsaved {
      * @param offerArrived is called when a group may have something to take back
      */
     constructor(
-        private readonly container: Container, private readonly fields: ReadonlySet<Field>, private readonly offerArrived: () => void,
+        private readonly container: Container,
+        private readonly fields: ReadonlySet<Field>,
+        private readonly offerArrived: () => void,
     ) {
         this.#device = isDraft(container) ? undefined : new KeptValues(container);
     }
@@ -98,7 +100,8 @@ export class Unsaved {
         const work = workOf(this.container);
         work.set(this, { kind: "values", exist: () => this.#exist(), atRisk: () => this.#atRisk() });
         this.#hidden = page?.visibilityState === "hidden";
-        const setShown = (shown: boolean) => this.#device?.setShown(shown && this.container.connectionState !== "closed");
+        const setShown = (shown: boolean) =>
+            this.#device?.setShown(shown && this.container.connectionState !== "closed");
         setShown(true);
         this.#load();
         return all(
@@ -112,7 +115,11 @@ export class Unsaved {
                 }
             }),
             listen(page?.defaultView, ["blur"], pause),
-            listen(page?.defaultView, ["pageshow"], () => (setShown(true), setHidden(page?.visibilityState === "hidden"))),
+            listen(
+                page?.defaultView,
+                ["pageshow"],
+                () => (setShown(true), setHidden(page?.visibilityState === "hidden")),
+            ),
             this.container.on("closed", () => (this.#keep(), setShown(false))),
             listen(page, ["visibilitychange"], () => setHidden(page?.visibilityState === "hidden")),
             this.container.audience.on("*", () => this.#load()),
@@ -134,21 +141,29 @@ export class Unsaved {
             // They move to the next container of the document.
             return this.#returned.size > 0 && this.#device?.exists() === true;
         }
-        return !(isDraft(container) && container.disposed) && this.#typed.size + this.waiting.size + this.#returned.size > 0;
+        return (
+            !(isDraft(container) && container.disposed) &&
+            this.#typed.size + this.waiting.size + this.#returned.size > 0
+        );
     }
 
     #atRisk(): boolean {
-        return this.#exist() && (this.#returned.size > 0 && !this.#stored || this.waiting.size + this.#typed.size > 0);
+        return (
+            this.#exist() && ((this.#returned.size > 0 && !this.#stored) || this.waiting.size + this.#typed.size > 0)
+        );
     }
 
     #load(): void {
         // What a user is typing in this page moves when its binding ends.
-        const inUse = () => (active.has(this)
-            ? [...active].filter((each) => !each.#hidden && each.#typed.size > 0).map((each) => each.#device) : undefined);
+        const inUse = () =>
+            active.has(this)
+                ? [...active].filter((each) => !each.#hidden && each.#typed.size > 0).map((each) => each.#device)
+                : undefined;
         if (!this.#loaded) {
             // In a tab's storage, the lock needs the user's id.
             this.#device?.setShown(this.container.connectionState !== "closed");
-            this.#loaded = this.#device?.take(inUse, (value) => this.giveBack({ ...value, cause: "reasonPageEnded" })) === true;
+            this.#loaded =
+                this.#device?.take(inUse, (value) => this.giveBack({ ...value, cause: "reasonPageEnded" })) === true;
         }
     }
 
@@ -157,18 +172,25 @@ export class Unsaved {
      * A logout clears the storage after closing, and nothing may be written later.
      */
     get #keepsTyped(): boolean {
-        return this.#hidden || hasStore(this.container) && this.#device?.locks !== undefined || this.container.connectionState === "closed";
+        return (
+            this.#hidden ||
+            (hasStore(this.container) && this.#device?.locks !== undefined) ||
+            this.container.connectionState === "closed"
+        );
     }
 
     #keep(): void {
-        const typed = this.#keepsTyped ? [...Array.from(this.#typed, (field) => field.kept()),
-            ...this.waiting].filter(({ secret }) => !secret) : [];
+        const typed = this.#keepsTyped
+            ? [...Array.from(this.#typed, (field) => field.kept()), ...this.waiting].filter(({ secret }) => !secret)
+            : [];
         this.#stored = this.#device?.write([...typed, ...this.#returned.keys()]) === true && hasStore(this.container);
     }
 
     #publish(): void {
-        const unsaved = this.#typed.size + this.waiting.size > 0 || this.#fadeTimer !== undefined
-            || [...interrupted.values()].some(({ owner }) => owner === this);
+        const unsaved =
+            this.#typed.size + this.waiting.size > 0 ||
+            this.#fadeTimer !== undefined ||
+            [...interrupted.values()].some(({ owner }) => owner === this);
         if (unsaved && isDraft(this.container)) {
             markEdited(this.container);
         }
@@ -203,7 +225,9 @@ export class Unsaved {
 
     /** Returns whether there is a blank value with this key and context, and forgets it. */
     takeBlank({ key, context }: Kept): boolean {
-        return [...this.#blanks].some((each) => each.key === key && each.context === context && this.#blanks.delete(each));
+        return [...this.#blanks].some(
+            (each) => each.key === key && each.context === context && this.#blanks.delete(each),
+        );
     }
 
     /** Returns the fields of a node with a value that is not written yet. */
@@ -218,7 +242,9 @@ export class Unsaved {
 
     /** Returns the fields with a typed value whose control is inside an element, or belongs to it as a form. */
     typedIn(root: Element): Field[] {
-        return [...this.#typed].filter(({ element }) => element && (root.contains(element) || (element as HTMLInputElement).form === root));
+        return [...this.#typed].filter(
+            ({ element }) => element && (root.contains(element) || (element as HTMLInputElement).form === root),
+        );
     }
 
     /** Counts a value as unsaved until the returned function is called. */
@@ -232,9 +258,14 @@ export class Unsaved {
 
     /* Whether both are for the same document and user, as a container and its replacement are. */
     #continues(other: Unsaved): boolean {
-        return other === this || other.container.disposed && this.#device !== undefined && other.#device !== undefined
-            && other.container.id === this.container.id
-            && !isForeign(this.#device, other.#device);
+        return (
+            other === this ||
+            (other.container.disposed &&
+                this.#device !== undefined &&
+                other.#device !== undefined &&
+                other.container.id === this.container.id &&
+                !isForeign(this.#device, other.#device))
+        );
     }
 
     /** Gives a new field the value that was typed for it. */
@@ -267,8 +298,12 @@ export class Unsaved {
             this.#returned.set(value, { ...shown, awaitsDialog: fits && isHidden });
             this.#returnedChanged();
         }
-        return fits && !isHidden && mayTake(field, value)
-            && field.resume({ ...value, element: undefined, problem: value.competes ? CHANGED : UNFINISHED });
+        return (
+            fits &&
+            !isHidden &&
+            mayTake(field, value) &&
+            field.resume({ ...value, element: undefined, problem: value.competes ? CHANGED : UNFINISHED })
+        );
     }
 
     /**
@@ -286,8 +321,14 @@ export class Unsaved {
         const lost: Interrupted[] = [];
         for (const [value, { owner, ended }] of interrupted) {
             // The next binding can also begin before the previous one ends.
-            const taken = () => [...active].some((each) => each.#continues(this)
-                && [...each.fields].some((field) => field.key() === value.key && mayTake(field, value) && field.resume(value)));
+            const taken = () =>
+                [...active].some(
+                    (each) =>
+                        each.#continues(this) &&
+                        [...each.fields].some(
+                            (field) => field.key() === value.key && mayTake(field, value) && field.resume(value),
+                        ),
+                );
             if (owner === this && interrupted.delete(value) && !taken()) {
                 ended?.();
                 if (!value.dialog || !isDismissed(value.dialog)) {
@@ -308,22 +349,30 @@ export class Unsaved {
         if (dialog && isShown(dialog)) {
             clearTimeout(this.#fadeTimer);
             this.#fadeTimer = setTimeout(() => ((this.#fadeTimer = undefined), this.#returnedChanged()), FADE_MILLIS);
-            onDismissal(dialog, () => [...this.#returned.keys(), ...this.#blanks].filter((each) => each.key === key && each.text === text)
-                .forEach((each) => this.#blanks.delete(each) || this.#dismiss(each)));
+            onDismissal(dialog, () =>
+                [...this.#returned.keys(), ...this.#blanks]
+                    .filter((each) => each.key === key && each.text === text)
+                    .forEach((each) => this.#blanks.delete(each) || this.#dismiss(each)),
+            );
         }
     }
 
     /** Returns a value to its author: in its control if there is one, and otherwise in the status. A secret is dropped. */
     giveBack({ name, text, words, label, secret, key, context, competes, cause, unboundAt }: Kept): void {
         // Another form may have a label for the same field.
-        label ??= [...this.fields].map((field) => key && field.hasKey(key) && originOf(field.controls).label).find(Boolean) || undefined;
+        label ??=
+            [...this.fields].map((field) => key && field.hasKey(key) && originOf(field.controls).label).find(Boolean) ||
+            undefined;
         const value = { name, text, words, label, key, context, competes, cause, unboundAt };
         if (!secret && text.trim() === "" && key !== undefined) {
             this.#blanks.add(value);
             this.fields.forEach((field) => competes && field.hasKey(key) && this.offer(field));
             this.offerArrived();
-        } else if (!secret && text.trim() !== ""
-            && !(key !== undefined && [...this.fields].some((field) => field.hasKey(key) && this.#putBack(value, field)))) {
+        } else if (
+            !secret &&
+            text.trim() !== "" &&
+            !(key !== undefined && [...this.fields].some((field) => field.hasKey(key) && this.#putBack(value, field)))
+        ) {
             this.#returned.set(value, { name, text, words, label, cause, dismiss: () => this.#dismiss(value) });
             this.#returnedChanged();
             this.offerArrived();
@@ -334,8 +383,12 @@ export class Unsaved {
     /** Drops the values of an earlier page that are back in their controls, because returned work has had them, too. */
     dropDoubles(): void {
         const shown = [...this.typed.map((field) => field.kept()), ...this.waiting];
-        [...this.#returned.keys()].filter(({ name, text, cause }) => cause === "reasonPageEnded"
-            && shown.some((each) => each.name === name && each.text === text)).forEach((value) => this.#dismiss(value));
+        [...this.#returned.keys()]
+            .filter(
+                ({ name, text, cause }) =>
+                    cause === "reasonPageEnded" && shown.some((each) => each.name === name && each.text === text),
+            )
+            .forEach((value) => this.#dismiss(value));
     }
 
     #handOver(): void {

@@ -28,12 +28,19 @@ export interface Feature<S extends Subject = Subject> {
     readonly steps: readonly Step<S>[];
 }
 
-export function feature<S extends Subject>(name: string, size: number, products: Feature<S>["products"], steps: readonly Step<NoInfer<S>>[]): Feature {
+export function feature<S extends Subject>(
+    name: string,
+    size: number,
+    products: Feature<S>["products"],
+    steps: readonly Step<NoInfer<S>>[],
+): Feature {
     return { name, size, products, steps };
 }
 
 /** Returns a product that needs Fluid's client, which the processes of other products do not load. */
-export function withFluid<S>(open: (fluid: typeof import("./fluid.js"), size: number) => S | Promise<S>): (size: number) => Promise<S> {
+export function withFluid<S>(
+    open: (fluid: typeof import("./fluid.js"), size: number) => S | Promise<S>,
+): (size: number) => Promise<S> {
     return async (size) => open(await import("./fluid.js"), size);
 }
 
@@ -45,8 +52,8 @@ export const range = (count: number): number[] => Array.from({ length: count }, 
 export function seeded(): (bound: number) => number {
     let state = 1;
     return (bound) => {
-        state = Math.imul(state, 1_664_525) + 1_013_904_223 >>> 0;
-        return Math.floor(state / 2 ** 32 * bound);
+        state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+        return Math.floor((state / 2 ** 32) * bound);
     };
 }
 

@@ -3,7 +3,11 @@
 import assert from "node:assert/strict";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AzureClient } from "@fluidframework/azure-client";
-import { isInternalFluidContainer, type ContainerSchema, type IFluidContainer } from "@fluidframework/fluid-static/internal";
+import {
+    isInternalFluidContainer,
+    type ContainerSchema,
+    type IFluidContainer,
+} from "@fluidframework/fluid-static/internal";
 import { SchemaFactory, TreeViewConfiguration } from "@fluidframework/tree";
 import { ThalwegClient, type Structure } from "thalweg/full";
 import { access } from "./feature.js";
@@ -25,11 +29,20 @@ export const CARDS = new TreeViewConfiguration({ schema: factory.array("Cards", 
 
 export function client(user: string): AzureClient {
     const { url, tenant, tokenProvider } = access(user);
-    const token = async (tenantId: string, documentId = "") => ({ jwt: tokenProvider.fetchToken({ tenantId, documentId, refresh: false }) });
+    const token = async (tenantId: string, documentId = "") => ({
+        jwt: tokenProvider.fetchToken({ tenantId, documentId, refresh: false }),
+    });
     return new AzureClient({
-        connection: { type: "remote", endpoint: url, tenantId: tenant, tokenProvider: { fetchOrdererToken: token, fetchStorageToken: token } },
+        connection: {
+            type: "remote",
+            endpoint: url,
+            tenantId: tenant,
+            tokenProvider: { fetchOrdererToken: token, fetchStorageToken: token },
+        },
         // Its summarizer would be a third client on the timed thread.
-        configProvider: { getRawConfig: (name) => name === "Fluid.ContainerRuntime.Test.DisableSummaries" || undefined },
+        configProvider: {
+            getRawConfig: (name) => name === "Fluid.ContainerRuntime.Test.DisableSummaries" || undefined,
+        },
     });
 }
 
@@ -38,7 +51,8 @@ function sequenceNumber(container: IFluidContainer): number {
     return container.container.deltaManager.lastSequenceNumber;
 }
 
-const saved = (container: IFluidContainer) => until(() => sequenceNumber(container) > 0 && container.connectionState === CONNECTED && !container.isDirty);
+const saved = (container: IFluidContainer) =>
+    until(() => sequenceNumber(container) > 0 && container.connectionState === CONNECTED && !container.isDirty);
 
 interface Options<T, C> {
     initialize?(part: T): void;
@@ -50,8 +64,12 @@ interface Options<T, C> {
  * @param kind Fluid's data structure
  * @param ours the same one in Thalweg
  */
-export async function inFluid<T, C extends Content>(kind: ContainerSchema["initialObjects"][string] & { is(value: unknown): value is T }, ours: Structure<unknown>,
-    view: (part: T) => C, { initialize, transact = (_, edit) => edit() }: Options<T, C> = {}): Promise<Pair<C>> {
+export async function inFluid<T, C extends Content>(
+    kind: ContainerSchema["initialObjects"][string] & { is(value: unknown): value is T },
+    ours: Structure<unknown>,
+    view: (part: T) => C,
+    { initialize, transact = (_, edit) => edit() }: Options<T, C> = {},
+): Promise<Pair<C>> {
     const schema = { initialObjects: { part: kind } };
     const partOf = (container: IFluidContainer) => container.initialObjects.part as T;
     const ada = (await client("ada").createContainer(schema, "2")).container;
@@ -96,7 +114,10 @@ export async function inFluid<T, C extends Content>(kind: ContainerSchema["initi
         /* No call makes Fluid's client summarize, so Thalweg's writes what it then opens. */
         async settle() {
             await settled(id);
-            const summarizer = await new ThalwegClient({ ...access("summarizer"), mode: "summarizer" }).openExisting(id, { initialObjects: { part: ours } });
+            const summarizer = await new ThalwegClient({ ...access("summarizer"), mode: "summarizer" }).openExisting(
+                id,
+                { initialObjects: { part: ours } },
+            );
             await summarizer.connected();
             await summarizer.summarize();
             await summarizer.close();

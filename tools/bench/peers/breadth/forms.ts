@@ -21,7 +21,9 @@ async function openWindow(): Promise<void> {
     const { window } = new JSDOM("<!doctype html><body></body>", { pretendToBeVisual: true, url: "http://localhost/" });
     // A listener of jsdom accepts only its own signals and events.
     const replaced = new Set(["AbortController", "Event", "CustomEvent"]);
-    for (const name of Object.getOwnPropertyNames(window).filter((each) => replaced.has(each) || !(each in globalThis))) {
+    for (const name of Object.getOwnPropertyNames(window).filter(
+        (each) => replaced.has(each) || !(each in globalThis),
+    )) {
         Object.defineProperty(globalThis, name, { value: window[name], configurable: true });
     }
     for (const name of ["addEventListener", "removeEventListener", "dispatchEvent"]) {
@@ -38,10 +40,14 @@ async function orderForm(n: number) {
     }
     const { bindForm } = await import("thalweg/forms");
     const items = range(n).map((i) => ({ article: `Article ${i}`, amount: i }));
-    const pair = await inThalweg({ initialObjects: { order: SharedTree } }, ({ initialObjects }) => {
-        const order = initialObjects.order.viewWith(ORDER).root;
-        return { order, read: () => order.items.map(({ article }) => article) };
-    }, { initialize: ({ order }) => order.viewWith(ORDER).initialize({ title: "Order", items }) });
+    const pair = await inThalweg(
+        { initialObjects: { order: SharedTree } },
+        ({ initialObjects }) => {
+            const order = initialObjects.order.viewWith(ORDER).root;
+            return { order, read: () => order.items.map(({ article }) => article) };
+        },
+        { initialize: ({ order }) => order.viewWith(ORDER).initialize({ title: "Order", items }) },
+    );
     const form = document.body.appendChild(Object.assign(document.createElement("form"), { innerHTML: FORM }));
     let unbind = () => {};
     return {
@@ -79,7 +85,10 @@ export const FORMS = [
             async run({ pair, inputs }, n) {
                 inputs("article").forEach((input, i) => enter(input, `Part ${i}`));
                 await pair.received();
-                assert.deepEqual(pair.read(), range(n).map((i) => `Part ${i}`));
+                assert.deepEqual(
+                    pair.read(),
+                    range(n).map((i) => `Part ${i}`),
+                );
             },
         },
         {
@@ -92,7 +101,9 @@ export const FORMS = [
         {
             name: "receive n more rows",
             async run({ pair, inputs }, n) {
-                await pair.editAsBob(({ order }) => range(n).forEach((i) => order.items.insertAtEnd({ article: "New", amount: i })));
+                await pair.editAsBob(({ order }) =>
+                    range(n).forEach((i) => order.items.insertAtEnd({ article: "New", amount: i })),
+                );
                 assert.equal(inputs("article").length, 2 * n);
             },
         },

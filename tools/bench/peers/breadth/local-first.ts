@@ -43,7 +43,14 @@ function yjsText(saved?: Uint8Array): Replica {
         merge(saved);
     }
     const manager = new Y.UndoManager(text, { captureTimeout: 0 });
-    return { text, step: (edits) => document.transact(edits), undo: () => manager.undo(), save: () => Y.encodeStateAsUpdate(document), merge, read: () => text.toString() };
+    return {
+        text,
+        step: (edits) => document.transact(edits),
+        undo: () => manager.undo(),
+        save: () => Y.encodeStateAsUpdate(document),
+        merge,
+        read: () => text.toString(),
+    };
 }
 
 function loroText(saved?: Uint8Array): Replica {
@@ -71,10 +78,12 @@ const texts = (open: (saved?: Uint8Array) => Replica) => (n: number) => {
 };
 
 function replaceWords({ text, step }: Replica, n: number, column: number, word: string): void {
-    step(() => range(n).forEach((line) => {
-        text.delete(line * LINE.length + column, word.length);
-        text.insert(line * LINE.length + column, word);
-    }));
+    step(() =>
+        range(n).forEach((line) => {
+            text.delete(line * LINE.length + column, word.length);
+            text.insert(line * LINE.length + column, word);
+        }),
+    );
 }
 
 async function storedTable() {
@@ -130,8 +139,15 @@ export const LOCAL_FIRST = [
         { name: "undo the deletion of all", run: ({ ada }) => ada.undo() },
     ]),
     feature("local-first table", 500, { Thalweg: storedTable }, [
-        { name: "insert, store and send n rows", run: ({ edit, rows }, n) => edit(() => range(n).forEach((i) => rows.upsert(`row ${i}`, { name: `Item ${i}`, amount: i }))) },
-        { name: "update each row", run: ({ edit, rows }) => edit(() => rows.ids().forEach((id) => rows.update(id, { amount: -1 }))) },
+        {
+            name: "insert, store and send n rows",
+            run: ({ edit, rows }, n) =>
+                edit(() => range(n).forEach((i) => rows.upsert(`row ${i}`, { name: `Item ${i}`, amount: i }))),
+        },
+        {
+            name: "update each row",
+            run: ({ edit, rows }) => edit(() => rows.ids().forEach((id) => rows.update(id, { amount: -1 }))),
+        },
         { name: "undo the updates", run: ({ edit, tables }) => edit(() => assert(tables.undo())) },
         { run: ({ session }) => session.close() },
         {
@@ -144,7 +160,10 @@ export const LOCAL_FIRST = [
         },
     ]),
     feature("local-first list", 500, { Thalweg: syncedList }, [
-        { name: "append and send n elements", run: ({ edit, list }, n) => edit(() => range(n).forEach((i) => list.insert(i, i))) },
+        {
+            name: "append and send n elements",
+            run: ({ edit, list }, n) => edit(() => range(n).forEach((i) => list.insert(i, i))),
+        },
         {
             name: "move n random elements",
             run({ edit, list }, n) {

@@ -18,8 +18,10 @@ const wanted = new RegExp(process.argv[6]);
 
 /** Runs a task in a new process, and returns its result, or the index of the step in which a peer was stopped. */
 async function attempt(task: Task): Promise<Result | number> {
-    const worker = fork(new URL("worker.js", import.meta.url), [...service, JSON.stringify(task)],
-        { stdio: ["ignore", process.stderr, process.stderr, "ipc"], serialization: "advanced" });
+    const worker = fork(new URL("worker.js", import.meta.url), [...service, JSON.stringify(task)], {
+        stdio: ["ignore", process.stderr, process.stderr, "ipc"],
+        serialization: "advanced",
+    });
     // A step can block its thread, so only another process can stop it.
     const mainThreadMillis = () => parseInt(readFileSync(`/proc/${worker.pid}/schedstat`, "latin1")) / 1e6;
     let outcome: Result | number | undefined;
@@ -49,7 +51,9 @@ async function measure({ name, size, steps }: Feature, product: string): Promise
     let timed = steps.length;
     let result;
     // The steps before a stopped one still need their warm runs.
-    while (typeof (result = await attempt({ feature: name, product, rounds, compared: steps.length, timed })) === "number") {
+    while (
+        typeof (result = await attempt({ feature: name, product, rounds, compared: steps.length, timed })) === "number"
+    ) {
         timed = result;
     }
     for (const [index, step] of steps.entries()) {
@@ -70,15 +74,22 @@ async function measure({ name, size, steps }: Feature, product: string): Promise
 }
 
 for (const feature of FEATURES) {
-    const last = (api: string) => feature.steps.findLastIndex(({ name }) => name && wanted.test(`${api}: ${feature.name}: ${name}`));
+    const last = (api: string) =>
+        feature.steps.findLastIndex(({ name }) => name && wanted.test(`${api}: ${feature.name}: ${name}`));
     // The rows of Java have the same peers.
     const steps = feature.steps.slice(0, Math.max(last("npm"), last("Java")) + 1);
-    const products = Object.keys(feature.products).filter((product) => steps.length > 0 && (product !== "Thalweg" || last("npm") >= 0));
+    const products = Object.keys(feature.products).filter(
+        (product) => steps.length > 0 && (product !== "Thalweg" || last("npm") >= 0),
+    );
     const expected = new Map<number, unknown>();
     for (const product of products) {
         for (const [index, contents] of await measure({ ...feature, steps }, product)) {
             if (expected.has(index)) {
-                assert.deepEqual(contents, expected.get(index), `${feature.name}: after step ${index + 1}, the contents in ${product} differ from those in ${products[0]}`);
+                assert.deepEqual(
+                    contents,
+                    expected.get(index),
+                    `${feature.name}: after step ${index + 1}, the contents in ${product} differ from those in ${products[0]}`,
+                );
             }
             expected.set(index, contents);
         }

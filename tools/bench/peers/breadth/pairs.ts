@@ -3,7 +3,13 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { ThalwegClient, type ClientOptions, type Container, type ContainerSchema, type OpenOptions } from "thalweg/full";
+import {
+    ThalwegClient,
+    type ClientOptions,
+    type Container,
+    type ContainerSchema,
+    type OpenOptions,
+} from "thalweg/full";
 import * as Y from "yjs";
 import { access, type Subject } from "./feature.js";
 import { logOf, settled, until, withoutUpload } from "./service.js";
@@ -39,7 +45,11 @@ interface Options<S extends ContainerSchema> extends Pick<OpenOptions<S>, "initi
     readonly bobsClient?: Partial<ClientOptions>;
 }
 
-export async function inThalweg<S extends ContainerSchema, C extends Content>(schema: S, view: (container: Container<S>) => C, { bobsClient, ...options }: Options<S> = {}) {
+export async function inThalweg<S extends ContainerSchema, C extends Content>(
+    schema: S,
+    view: (container: Container<S>) => C,
+    { bobsClient, ...options }: Options<S> = {},
+) {
     const id = randomUUID();
     const opened: Container<S>[] = [];
     async function open(user: string, settings?: Partial<ClientOptions>): Promise<Container<S>> {
@@ -107,12 +117,16 @@ export async function inThalweg<S extends ContainerSchema, C extends Content>(sc
     };
 }
 
-export function inYjs<T extends ConstructorParameters<typeof Y.UndoManager>[0], C extends Content>(root: (document: Y.Doc) => T, view: (root: T) => C): Pair<C> {
+export function inYjs<T extends ConstructorParameters<typeof Y.UndoManager>[0], C extends Content>(
+    root: (document: Y.Doc) => T,
+    view: (root: T) => C,
+): Pair<C> {
     const [ada, bob] = [new Y.Doc(), new Y.Doc()];
     const [mine, theirs] = [view(root(ada)), view(root(bob))];
     const manager = new Y.UndoManager(root(ada), { captureTimeout: 0 });
     const send = (update: Uint8Array) => Y.applyUpdate(bob, update);
-    const pull = (target: Y.Doc, source: Y.Doc) => Y.applyUpdate(target, Y.encodeStateAsUpdate(source, Y.encodeStateVector(target)), source);
+    const pull = (target: Y.Doc, source: Y.Doc) =>
+        Y.applyUpdate(target, Y.encodeStateAsUpdate(source, Y.encodeStateVector(target)), source);
     let summary: Uint8Array;
     ada.on("update", send);
     return {

@@ -16,8 +16,10 @@ const starts = (n: number) => range(n).map((line) => line * numbered(0).length);
 
 function onText<C extends Content>(view: (options: { container: Container<typeof SCHEMA>; text: SharedString }) => C) {
     return {
-        Thalweg: (n: number) => inThalweg(SCHEMA, (container) => view({ container, text: container.initialObjects.text }),
-            { initialize: ({ text }) => text.insertText(0, lines(n)) }),
+        Thalweg: (n: number) =>
+            inThalweg(SCHEMA, (container) => view({ container, text: container.initialObjects.text }), {
+                initialize: ({ text }) => text.insertText(0, lines(n)),
+            }),
     };
 }
 
@@ -34,7 +36,14 @@ interface Marked extends Content {
     intervals(): readonly Interval[];
 }
 
-const marked = (content: Omit<Marked, "read">): Marked => ({ ...content, read: () => content.intervals().map(({ start, end }) => [start, end]).sort(([a], [b]) => a - b) });
+const marked = (content: Omit<Marked, "read">): Marked => ({
+    ...content,
+    read: () =>
+        content
+            .intervals()
+            .map(({ start, end }) => [start, end])
+            .sort(([a], [b]) => a - b),
+});
 
 const MARKED = {
     ...onText(({ text }) => {
@@ -46,58 +55,103 @@ const MARKED = {
             intervals: () => marks.intervals(),
         });
     }),
-    Fluid: withFluid((fluid, n) => fluid.inFluid(fluid.SharedString, SharedString, (text) => {
-        const marks = text.getIntervalCollection("marks");
-        return marked({
-            text,
-            add: (start, end) => marks.add({ start, end }),
-            change: ({ id, start, end }) => marks.change(id, { start, end }),
-            intervals: () => [...marks].map((mark) =>
-                ({ id: mark.getIntervalId(), start: text.localReferencePositionToPosition(mark.start), end: text.localReferencePositionToPosition(mark.end) })),
-        });
-    }, { initialize: (text) => text.insertText(0, lines(n)) })),
+    Fluid: withFluid((fluid, n) =>
+        fluid.inFluid(
+            fluid.SharedString,
+            SharedString,
+            (text) => {
+                const marks = text.getIntervalCollection("marks");
+                return marked({
+                    text,
+                    add: (start, end) => marks.add({ start, end }),
+                    change: ({ id, start, end }) => marks.change(id, { start, end }),
+                    intervals: () =>
+                        [...marks].map((mark) => ({
+                            id: mark.getIntervalId(),
+                            start: text.localReferencePositionToPosition(mark.start),
+                            end: text.localReferencePositionToPosition(mark.end),
+                        })),
+                });
+            },
+            { initialize: (text) => text.insertText(0, lines(n)) },
+        ),
+    ),
 };
 
-const replaceWords = (n: number) => ({ text }: Pick<Marked, "text">) => starts(n).forEach((at) => text.replaceText(at + 5, at + 10, "diner"));
+const replaceWords =
+    (n: number) =>
+    ({ text }: Pick<Marked, "text">) =>
+        starts(n).forEach((at) => text.replaceText(at + 5, at + 10, "diner"));
 
 /** @param length that of each thread's words, which begin with the one that is replaced */
-const threads = (name: string, length: number) => feature(name, 200, onText((options) => {
-    const comments = new Comments(options);
-    return { text: options.text, comments, read: () => comments.threads().filter(({ orphaned }) => !orphaned).length };
-}), [
-    { name: "add n threads", run: (pair, n) => pair.edit(({ comments }) => starts(n).forEach((at) => comments.add({ from: at + 5, to: at + 5 + length }, "Who?"))) },
-    { name: "replace a word under each", run: (pair, n) => pair.edit(replaceWords(n)) },
-    { name: "undo the replacements", run: (pair) => pair.undo() },
-    { name: "open and list", run: async (pair, n) => assert.equal(await pair.open(), n) },
-]);
+const threads = (name: string, length: number) =>
+    feature(
+        name,
+        200,
+        onText((options) => {
+            const comments = new Comments(options);
+            return {
+                text: options.text,
+                comments,
+                read: () => comments.threads().filter(({ orphaned }) => !orphaned).length,
+            };
+        }),
+        [
+            {
+                name: "add n threads",
+                run: (pair, n) =>
+                    pair.edit(({ comments }) =>
+                        starts(n).forEach((at) => comments.add({ from: at + 5, to: at + 5 + length }, "Who?")),
+                    ),
+            },
+            { name: "replace a word under each", run: (pair, n) => pair.edit(replaceWords(n)) },
+            { name: "undo the replacements", run: (pair) => pair.undo() },
+            { name: "open and list", run: async (pair, n) => assert.equal(await pair.open(), n) },
+        ],
+    );
 
 export const REVIEWS = [
     feature<Pair<Marked>>("intervals", 500, MARKED, [
         { name: "add n", run: (pair, n) => pair.edit(({ add }) => starts(n).forEach((at) => add(at + 5, at + 9))) },
-        { name: "change each", run: (pair) => pair.edit(({ intervals, change }) => intervals().forEach(({ id, start, end }) => change({ id, start, end: end + 8 }))) },
+        {
+            name: "change each",
+            run: (pair) =>
+                pair.edit(({ intervals, change }) =>
+                    intervals().forEach(({ id, start, end }) => change({ id, start, end: end + 8 })),
+                ),
+        },
         { name: "replace a word under each", run: (pair, n) => pair.edit(replaceWords(n)) },
     ]),
     threads("comments on phrases", "guest returns the key".length),
     threads("comments on words", "guest".length),
-    feature("suggestions", 50, onText((options) => {
-        const suggestions = new Suggestions(options);
-        return { suggestions, read: () => suggestions.list().length };
-    }), [
-        {
-            name: "suggest n replacements",
-            run({ mine, received }, n) {
-                starts(n).toReversed().forEach((at) => mine.suggestions.suggest([{ retain: at + 5 }, { delete: 5 }, { insert: "diner" }]));
-                return received();
+    feature(
+        "suggestions",
+        50,
+        onText((options) => {
+            const suggestions = new Suggestions(options);
+            return { suggestions, read: () => suggestions.list().length };
+        }),
+        [
+            {
+                name: "suggest n replacements",
+                run({ mine, received }, n) {
+                    starts(n)
+                        .toReversed()
+                        .forEach((at) =>
+                            mine.suggestions.suggest([{ retain: at + 5 }, { delete: 5 }, { insert: "diner" }]),
+                        );
+                    return received();
+                },
             },
-        },
-        { name: "open and list", run: async (pair, n) => assert.equal(await pair.open(), n) },
-        {
-            name: "accept all",
-            run({ mine, received }, n) {
-                assert.equal(mine.suggestions.acceptAll(), n);
-                return received();
+            { name: "open and list", run: async (pair, n) => assert.equal(await pair.open(), n) },
+            {
+                name: "accept all",
+                run({ mine, received }, n) {
+                    assert.equal(mine.suggestions.acceptAll(), n);
+                    return received();
+                },
             },
-        },
-        { name: "undo the decision", run: (pair) => pair.undo() },
-    ]),
+            { name: "undo the decision", run: (pair) => pair.undo() },
+        ],
+    ),
 ];

@@ -30,7 +30,9 @@ export function logOf(documentId: string): () => Promise<LogState> {
     let [read, edited, confirmed, summarized] = [0, 0, 0, 0];
     return async () => {
         for (;;) {
-            const response = await fetch(`${url}/deltas/${tenant}/${documentId}?from=${read}`, { headers: { Authorization: `Bearer ${token}` } });
+            const response = await fetch(`${url}/deltas/${tenant}/${documentId}?from=${read}`, {
+                headers: { Authorization: `Bearer ${token}` },
+            });
             assert(response.ok, `the service has answered ${response.status} for the operations of a document`);
             const messages: Message[] = await response.json();
             if (messages.length === 0) {
@@ -58,10 +60,12 @@ export function withoutUpload(summarize: () => Promise<unknown>): Promise<() => 
         globalThis.fetch = async (url, options) => {
             if (options?.method === "POST") {
                 globalThis.fetch = fetch;
-                await new Promise<void>((resume) => written(() => {
-                    resume();
-                    return done;
-                }));
+                await new Promise<void>((resume) =>
+                    written(() => {
+                        resume();
+                        return done;
+                    }),
+                );
             }
             return fetch(url, options);
         };

@@ -2,8 +2,23 @@
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
-import { ConsensusQueue, duplicate, SchemaFactory, SharedCounterMap, SharedDirectory, SharedMap, SharedMatrix, SharedOrSet, SharedRegisterMap,
-    SharedString, SharedTree, ThalwegClient, TreeViewConfiguration, type ClientOptions, type Structure } from "thalweg/full";
+import {
+    ConsensusQueue,
+    duplicate,
+    SchemaFactory,
+    SharedCounterMap,
+    SharedDirectory,
+    SharedMap,
+    SharedMatrix,
+    SharedOrSet,
+    SharedRegisterMap,
+    SharedString,
+    SharedTree,
+    ThalwegClient,
+    TreeViewConfiguration,
+    type ClientOptions,
+    type Structure,
+} from "thalweg/full";
 import { WebSocket } from "ws";
 import * as Y from "yjs";
 import { access, feature, LINE, range, seeded, withFluid, type Feature, type Step, type Subject } from "./feature.js";
@@ -12,14 +27,27 @@ import { logOf } from "./service.js";
 
 const COLUMNS = 10;
 
-function withPart<T, C extends Content>(type: Structure<T>, view: (part: T) => C, initialize?: (part: T) => void, bobsClient?: Partial<ClientOptions>) {
+function withPart<T, C extends Content>(
+    type: Structure<T>,
+    view: (part: T) => C,
+    initialize?: (part: T) => void,
+    bobsClient?: Partial<ClientOptions>,
+) {
     const schema = { initialObjects: { part: type } };
-    return () => inThalweg(schema, ({ initialObjects }) => view(initialObjects.part as T), { initialize: ({ part }) => initialize?.(part as T), bobsClient });
+    return () =>
+        inThalweg(schema, ({ initialObjects }) => view(initialObjects.part as T), {
+            initialize: ({ part }) => initialize?.(part as T),
+            bobsClient,
+        });
 }
 
 /** @param inverse has the same effect, for a product without undo */
-const undo = <C extends Content>(name: string, inverse?: (n: number) => Change<C>): Step<Pair<C>> =>
-    ({ name, needs: "undo", run: (pair) => pair.undo!(), instead: inverse && ((pair, n) => pair.edit(inverse(n))) });
+const undo = <C extends Content>(name: string, inverse?: (n: number) => Change<C>): Step<Pair<C>> => ({
+    name,
+    needs: "undo",
+    run: (pair) => pair.undo!(),
+    instead: inverse && ((pair, n) => pair.edit(inverse(n))),
+});
 
 async function editApart<C extends Content>(pair: Pair<C>, hers: Change<C>, his: Change<C>): Promise<void> {
     await pair.diverge([hers], [his]);
@@ -49,22 +77,38 @@ const deleting = (map: Keys & { delete(key: string): unknown }) => keyed(map, (k
 
 type KeyedPair = Pair<ReturnType<typeof keyed>>;
 
-const mapFeature = (name: string, products: Feature<KeyedPair>["products"]) => feature<KeyedPair>(name, 1000, {
-    ...products,
-    Yjs: () => inYjs((document: Y.Doc) => document.getMap<number>(), deleting),
-}, [
-    { name: "set n keys", run: (pair, n) => pair.edit((map) => range(n).forEach((i) => map.set(`key ${i}`, i))) },
-    ...SUMMARY,
-    { name: "delete each key", run: (pair, n) => pair.edit((map) => range(n).forEach((i) => map.remove(`key ${i}`))) },
-    undo("undo the deletions"),
-]);
+const mapFeature = (name: string, products: Feature<KeyedPair>["products"]) =>
+    feature<KeyedPair>(
+        name,
+        1000,
+        {
+            ...products,
+            Yjs: () => inYjs((document: Y.Doc) => document.getMap<number>(), deleting),
+        },
+        [
+            {
+                name: "set n keys",
+                run: (pair, n) => pair.edit((map) => range(n).forEach((i) => map.set(`key ${i}`, i))),
+            },
+            ...SUMMARY,
+            {
+                name: "delete each key",
+                run: (pair, n) => pair.edit((map) => range(n).forEach((i) => map.remove(`key ${i}`))),
+            },
+            undo("undo the deletions"),
+        ],
+    );
 
 interface Text extends Content {
     insert(at: number, text: string): void;
     replace(at: number, length: number, text: string): void;
 }
 
-const textOf = (string: { getText(): string; insertText(at: number, text: string): unknown; replaceText(from: number, to: number, text: string): unknown }): Text => ({
+const textOf = (string: {
+    getText(): string;
+    insertText(at: number, text: string): unknown;
+    replaceText(from: number, to: number, text: string): unknown;
+}): Text => ({
     insert: (at, text) => string.insertText(at, text),
     replace: (at, length, text) => string.replaceText(at, at + length, text),
     read: () => string.getText(),
@@ -73,14 +117,18 @@ const textOf = (string: { getText(): string; insertText(at: number, text: string
 const STRINGS = {
     Thalweg: withPart(SharedString, textOf),
     Fluid: withFluid((fluid) => fluid.inFluid(fluid.SharedString, SharedString, textOf)),
-    Yjs: () => inYjs((document) => document.getText(), (string): Text => ({
-        insert: (at, text) => string.insert(at, text),
-        replace(at, length, text) {
-            string.delete(at, length);
-            string.insert(at, text);
-        },
-        read: () => string.toString(),
-    })),
+    Yjs: () =>
+        inYjs(
+            (document) => document.getText(),
+            (string): Text => ({
+                insert: (at, text) => string.insert(at, text),
+                replace(at, length, text) {
+                    string.delete(at, length);
+                    string.insert(at, text);
+                },
+                read: () => string.toString(),
+            }),
+        ),
 };
 
 const replaceWords = (n: number, column: number, word: string) => (text: Text) =>
@@ -161,52 +209,75 @@ class Card extends factory.object("Card", { title: factory.string, hours: factor
 const CARDS = new TreeViewConfiguration({ schema: factory.array("Cards", Card) });
 
 const treeBoard = (bobsClient?: Partial<ClientOptions>) =>
-    withPart(SharedTree, (tree) => boardOf(tree.viewWith(CARDS).root), (tree) => tree.viewWith(CARDS).initialize([]), bobsClient);
+    withPart(
+        SharedTree,
+        (tree) => boardOf(tree.viewWith(CARDS).root),
+        (tree) => tree.viewWith(CARDS).initialize([]),
+        bobsClient,
+    );
 
 const BOARDS = {
     Thalweg: treeBoard(),
-    Fluid: withFluid((fluid) => fluid.inFluid(fluid.SharedTree, SharedTree, (tree) => {
-        const cards = tree.viewWith(fluid.CARDS).root;
-        return { ...boardOf(cards), cards };
-    }, {
-        initialize(tree) {
-            const view = tree.viewWith(fluid.CARDS);
-            view.initialize([]);
-            // A tree of Fluid has one view at a time.
-            view.dispose();
-        },
-        transact: ({ cards }, edit) => fluid.Tree.runTransaction(cards, edit),
-    })),
-    Yjs: () => inYjs((document) => document.getArray<Y.Map<unknown>>(), (cards): Board => {
-        const mapOf = (fields: Fields) => new Y.Map(Object.entries(fields));
-        const assign = (map: Y.Map<unknown>, fields: object) => Object.entries(fields).forEach(([field, value]) => map.set(field, value));
-        return {
-            insert: (index, added) => cards.insert(index, added.map(mapOf)),
-            append: (added) => cards.insert(cards.length, [mapOf(added)]),
-            set: (index, fields) => assign(cards.get(index), fields),
-            setAll: (fields) => cards.forEach((each, index) => assign(each, fields(index))),
-            removeAt: (index) => cards.delete(index),
-            size: () => cards.length,
-            read: () => cards.toJSON(),
-        };
-    }),
+    Fluid: withFluid((fluid) =>
+        fluid.inFluid(
+            fluid.SharedTree,
+            SharedTree,
+            (tree) => {
+                const cards = tree.viewWith(fluid.CARDS).root;
+                return { ...boardOf(cards), cards };
+            },
+            {
+                initialize(tree) {
+                    const view = tree.viewWith(fluid.CARDS);
+                    view.initialize([]);
+                    // A tree of Fluid has one view at a time.
+                    view.dispose();
+                },
+                transact: ({ cards }, edit) => fluid.Tree.runTransaction(cards, edit),
+            },
+        ),
+    ),
+    Yjs: () =>
+        inYjs(
+            (document) => document.getArray<Y.Map<unknown>>(),
+            (cards): Board => {
+                const mapOf = (fields: Fields) => new Y.Map(Object.entries(fields));
+                const assign = (map: Y.Map<unknown>, fields: object) =>
+                    Object.entries(fields).forEach(([field, value]) => map.set(field, value));
+                return {
+                    insert: (index, added) => cards.insert(index, added.map(mapOf)),
+                    append: (added) => cards.insert(cards.length, [mapOf(added)]),
+                    set: (index, fields) => assign(cards.get(index), fields),
+                    setAll: (fields) => cards.forEach((each, index) => assign(each, fields(index))),
+                    removeAt: (index) => cards.delete(index),
+                    size: () => cards.length,
+                    read: () => cards.toJSON(),
+                };
+            },
+        ),
 };
 
 /* Each product has its own order for cards that two users have inserted at one place. */
-const inAnyOrder = (open: (n: number) => Pair<Board> | Promise<Pair<Board>>) => async (n: number): Promise<Pair<Board>> => {
-    const pair = await open(n);
-    return { ...pair, read: () => (pair.read!() as Fields[]).map(({ title, hours }) => `${title}: ${hours}`).sort() };
-};
+const inAnyOrder =
+    (open: (n: number) => Pair<Board> | Promise<Pair<Board>>) =>
+    async (n: number): Promise<Pair<Board>> => {
+        const pair = await open(n);
+        return {
+            ...pair,
+            read: () => (pair.read!() as Fields[]).map(({ title, hours }) => `${title}: ${hours}`).sort(),
+        };
+    };
 
 const card = (i: number) => ({ title: `Card ${i}`, hours: i });
 const appendCards = (n: number) => (board: Board) => range(n).forEach((i) => board.append(card(i)));
 const removeHalf = (n: number) => (board: Board) => range(n / 2).forEach((i) => board.removeAt(i));
 
 /** Returns n edits at scattered places, of which every fifth inserts a card. */
-const scattered = (n: number, offset: number, fields: (i: number) => Partial<Fields>) => range(n).map((i) => (board: Board) => {
-    const index = (i * 7919 + offset) % board.size();
-    return i % 5 === 0 ? board.insert(index, [card(i + offset)]) : board.set(index, fields(i));
-});
+const scattered = (n: number, offset: number, fields: (i: number) => Partial<Fields>) =>
+    range(n).map((i) => (board: Board) => {
+        const index = (i * 7919 + offset) % board.size();
+        return i % 5 === 0 ? board.insert(index, [card(i + offset)]) : board.set(index, fields(i));
+    });
 
 /** The socket of a client that never confirms what it has received. Its document stays unsettled, however slow the machine is. */
 class Unconfirming extends WebSocket {
@@ -223,7 +294,11 @@ interface NewMap extends Subject {
 }
 
 function newMap(): NewMap {
-    const [id, client, schema] = [randomUUID(), new ThalwegClient(access("ada")), { initialObjects: { prices: SharedMap } }];
+    const [id, client, schema] = [
+        randomUUID(),
+        new ThalwegClient(access("ada")),
+        { initialObjects: { prices: SharedMap } },
+    ];
     return {
         async create(fill) {
             const container = await client.open(id, schema, { initialize: ({ prices }) => fill(prices) });
@@ -256,65 +331,107 @@ export const STRUCTURES = [
     }),
     mapFeature("register map", { Thalweg: withPart(SharedRegisterMap, (map) => keyed(map, (key) => map.remove(key))) }),
     feature("new map", 2000, { Thalweg: newMap, Fluid: newFluidMap }, [
-        { name: "create with n keys", run: (map, n) => map.create((prices) => range(n).forEach((i) => prices.set(`key ${i}`, { price: i }))) },
+        {
+            name: "create with n keys",
+            run: (map, n) => map.create((prices) => range(n).forEach((i) => prices.set(`key ${i}`, { price: i }))),
+        },
         { name: "duplicate", needs: "duplicate", run: (map) => map.duplicate!() },
     ]),
     feature("counter map", 500, { Thalweg: withPart(SharedCounterMap, (map) => ({ map, read: () => map.size })) }, [
-        { name: "increment n keys", run: (pair, n) => pair.edit(({ map }) => range(n).forEach((i) => map.increment(`key ${i}`, 1))) },
+        {
+            name: "increment n keys",
+            run: (pair, n) => pair.edit(({ map }) => range(n).forEach((i) => map.increment(`key ${i}`, 1))),
+        },
         { name: "reset each key", run: (pair) => pair.edit(({ map }) => map.keys().forEach((key) => map.reset(key))) },
     ]),
     feature("set", 500, { Thalweg: withPart(SharedOrSet, (set) => ({ set, read: () => set.elements() })) }, [
-        { name: "add n elements", run: (pair, n) => pair.edit(({ set }) => range(n).forEach((i) => set.add(`tag ${i}`))) },
-        { name: "remove each element", run: (pair) => pair.edit(({ set }) => set.elements().forEach((element) => set.remove(element))) },
+        {
+            name: "add n elements",
+            run: (pair, n) => pair.edit(({ set }) => range(n).forEach((i) => set.add(`tag ${i}`))),
+        },
+        {
+            name: "remove each element",
+            run: (pair) => pair.edit(({ set }) => set.elements().forEach((element) => set.remove(element))),
+        },
     ]),
-    feature<Pair<Queue>>("queue", 200, {
-        Thalweg: withPart(ConsensusQueue, (queue): Queue => ({
-            add: (item) => queue.add(item),
-            async work() {
-                const outcome = await queue.acquire();
-                assert(outcome.status === "acquired");
-                await outcome.acquisition.complete();
-            },
-            read: () => queue.size,
-        })),
-        Fluid: withFluid((fluid) => fluid.inFluid(fluid.ConsensusQueue, ConsensusQueue, (queue): Queue => {
-            // Fluid's queue does not tell its size.
-            let size = 0;
-            queue.on("add", () => size++).on("acquire", () => size--);
-            return {
+    feature<Pair<Queue>>(
+        "queue",
+        200,
+        {
+            Thalweg: withPart(ConsensusQueue, (queue): Queue => ({
                 add: (item) => queue.add(item),
-                work: async () => assert(await queue.acquire(async () => fluid.ConsensusResult.Complete)),
-                read: () => size,
-            };
-        })),
-    }, [
-        { name: "add n items", run: ({ mine, received }, n) => Promise.all(range(n).map((i) => mine.add(i))).then(received) },
-        { name: "acquire and complete each", run: ({ mine, received }, n) => Promise.all(range(n).map(() => mine.work())).then(received) },
-    ]),
+                async work() {
+                    const outcome = await queue.acquire();
+                    assert(outcome.status === "acquired");
+                    await outcome.acquisition.complete();
+                },
+                read: () => queue.size,
+            })),
+            Fluid: withFluid((fluid) =>
+                fluid.inFluid(fluid.ConsensusQueue, ConsensusQueue, (queue): Queue => {
+                    // Fluid's queue does not tell its size.
+                    let size = 0;
+                    queue.on("add", () => size++).on("acquire", () => size--);
+                    return {
+                        add: (item) => queue.add(item),
+                        work: async () => assert(await queue.acquire(async () => fluid.ConsensusResult.Complete)),
+                        read: () => size,
+                    };
+                }),
+            ),
+        },
+        [
+            {
+                name: "add n items",
+                run: ({ mine, received }, n) => Promise.all(range(n).map((i) => mine.add(i))).then(received),
+            },
+            {
+                name: "acquire and complete each",
+                run: ({ mine, received }, n) => Promise.all(range(n).map(() => mine.work())).then(received),
+            },
+        ],
+    ),
     feature<Pair<Text>>("string", 500, STRINGS, [
         { name: "paste n lines", run: (pair, n) => pair.edit((text) => text.insert(0, LINE.repeat(n))) },
         { name: "replace a word in each line", run: (pair, n) => pair.edit(replaceWords(n, 5, "diner")) },
         undo("undo the replacements", (n) => replaceWords(n, 5, "guest")),
-        { name: "two users replace words apart", run: (pair, n) => editApart(pair, replaceWords(n, 23, "map"), replaceWords(n, 34, "dusk")) },
+        {
+            name: "two users replace words apart",
+            run: (pair, n) => editApart(pair, replaceWords(n, 23, "map"), replaceWords(n, 34, "dusk")),
+        },
     ]),
     feature<Pair<Text>>("much-edited string", 1000, STRINGS, [
         { name: "edit at n random places", run: (pair, n) => pair.edit((text) => editAtRandom(text, n)) },
         ...SUMMARY,
     ]),
-    feature<Pair<Grid>>("matrix", 200, {
-        Thalweg: withPart(SharedMatrix, gridOf),
-        Fluid: withFluid((fluid) => fluid.inFluid(fluid.SharedMatrix, SharedMatrix, gridOf)),
-        Yjs: () => inYjs((document) => document.getArray<Y.Map<number>>(), (list): Grid => ({
-            paste: (rows) => list.push(range(rows).map((row) => new Y.Map(cells(row).map((value, column) => [`${column}`, value])))),
-            removeRows: (count) => list.delete(0, count),
-            read: () => list.map((row) => range(COLUMNS).map((column) => row.get(`${column}`))),
-        })),
-    }, [
-        { name: "paste n rows of ten cells", run: (pair, n) => pair.edit((grid) => grid.paste(n)) },
-        ...SUMMARY,
-        { name: "remove all rows", run: (pair, n) => pair.edit((grid) => grid.removeRows(n)) },
-        undo("undo the removal"),
-    ]),
+    feature<Pair<Grid>>(
+        "matrix",
+        200,
+        {
+            Thalweg: withPart(SharedMatrix, gridOf),
+            Fluid: withFluid((fluid) => fluid.inFluid(fluid.SharedMatrix, SharedMatrix, gridOf)),
+            Yjs: () =>
+                inYjs(
+                    (document) => document.getArray<Y.Map<number>>(),
+                    (list): Grid => ({
+                        paste: (rows) =>
+                            list.push(
+                                range(rows).map(
+                                    (row) => new Y.Map(cells(row).map((value, column) => [`${column}`, value])),
+                                ),
+                            ),
+                        removeRows: (count) => list.delete(0, count),
+                        read: () => list.map((row) => range(COLUMNS).map((column) => row.get(`${column}`))),
+                    }),
+                ),
+        },
+        [
+            { name: "paste n rows of ten cells", run: (pair, n) => pair.edit((grid) => grid.paste(n)) },
+            ...SUMMARY,
+            { name: "remove all rows", run: (pair, n) => pair.edit((grid) => grid.removeRows(n)) },
+            undo("undo the removal"),
+        ],
+    ),
     feature<Pair<Board>>("tree", 300, BOARDS, [
         { name: "append n cards", run: (pair, n) => pair.edit(appendCards(n)) },
         { name: "set a field of each card", run: (pair) => pair.edit((board) => board.setAll(() => ({ hours: -1 }))) },
@@ -322,7 +439,12 @@ export const STRUCTURES = [
         ...SUMMARY,
         {
             name: "two users set fields apart",
-            run: (pair) => editApart(pair, (board) => board.setAll(() => ({ hours: 0 })), (board) => board.setAll(() => ({ title: "Done" }))),
+            run: (pair) =>
+                editApart(
+                    pair,
+                    (board) => board.setAll(() => ({ hours: 0 })),
+                    (board) => board.setAll(() => ({ title: "Done" })),
+                ),
         },
         { name: "remove every second card", run: (pair, n) => pair.edit(removeHalf(n)) },
     ]),
@@ -342,18 +464,31 @@ export const STRUCTURES = [
             },
         },
     ]),
-    feature("board", 100, { Thalweg: inAnyOrder(BOARDS.Thalweg), Fluid: inAnyOrder(BOARDS.Fluid), Yjs: inAnyOrder(BOARDS.Yjs) }, [
-        { run: (pair, n) => pair.edit((board) => board.insert(0, range(n).map(card))) },
-        { run: (pair, n) => pair.diverge(scattered(n, 0, (i) => ({ title: `Word ${i}` })), scattered(n, 13, (hours) => ({ hours }))) },
-        { name: "return with n separate edits", run: (pair) => pair.reconnect() },
-    ]),
+    feature(
+        "board",
+        100,
+        { Thalweg: inAnyOrder(BOARDS.Thalweg), Fluid: inAnyOrder(BOARDS.Fluid), Yjs: inAnyOrder(BOARDS.Yjs) },
+        [
+            { run: (pair, n) => pair.edit((board) => board.insert(0, range(n).map(card))) },
+            {
+                run: (pair, n) =>
+                    pair.diverge(
+                        scattered(n, 0, (i) => ({ title: `Word ${i}` })),
+                        scattered(n, 13, (hours) => ({ hours })),
+                    ),
+            },
+            { name: "return with n separate edits", run: (pair) => pair.reconnect() },
+        ],
+    ),
     feature("late edit", 300, { Thalweg: treeBoard() }, [
         { run: (pair, n) => pair.edit(appendCards(n)) },
         {
             name: "return n / 2 removals",
             async run(pair, n) {
                 pair.ada.onRejectedEdit(() => {});
-                await assert.rejects(editApart(pair, removeHalf(n), (board: Board) => board.set(n - 2, { title: "Keep" })));
+                await assert.rejects(
+                    editApart(pair, removeHalf(n), (board: Board) => board.set(n - 2, { title: "Keep" })),
+                );
                 assert.equal(pair.mine.size(), n);
             },
         },

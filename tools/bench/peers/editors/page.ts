@@ -40,7 +40,9 @@ const counter = new Plugin({ state: { init() {}, apply: (tr) => void (transactio
 
 /* The elements are not in the page, so nothing is laid out. */
 function view(plugins: Plugin[], doc?: Node): EditorView {
-    return new EditorView(document.createElement("div"), { state: EditorState.create({ schema, doc, plugins: [...plugins, counter] }) });
+    return new EditorView(document.createElement("div"), {
+        state: EditorState.create({ schema, doc, plugins: [...plugins, counter] }),
+    });
 }
 
 const products: Record<string, (doc: Node) => Pair | Promise<Pair>> = {
@@ -64,7 +66,11 @@ const products: Record<string, (doc: Node) => Pair | Promise<Pair>> = {
         });
         const updates: Uint8Array[] = [];
         ada.on("update", (update: Uint8Array) => updates.push(update));
-        return { sender: sender!, receiver: receiver!, deliver: () => updates.splice(0).forEach((update) => Y.applyUpdate(bob, update, "remote")) };
+        return {
+            sender: sender!,
+            receiver: receiver!,
+            deliver: () => updates.splice(0).forEach((update) => Y.applyUpdate(bob, update, "remote")),
+        };
     },
 
     text(doc) {
@@ -86,13 +92,18 @@ const products: Record<string, (doc: Node) => Pair | Promise<Pair>> = {
 
     string: (doc) => sharedString(doc, ({ initialObjects: { text } }) => view([collaboration({ text })])),
 
-    threads: (doc) => sharedString(doc, (container, isSender) => {
-        const { text } = container.initialObjects;
-        const comments = new Comments({ container, text, user: { id: "ada", name: "Ada" } });
-        wordsOf(doc.childCount, isSender ? THREADS : 0).forEach((word) => comments.add(word, "Is that so?"));
-        comments.on("changed", () => comments.threads());
-        return view([collaboration({ text }), commentHighlights({ comments, onSelect() {} })]);
-    }, { ".thalweg-comment": THREADS }),
+    threads: (doc) =>
+        sharedString(
+            doc,
+            (container, isSender) => {
+                const { text } = container.initialObjects;
+                const comments = new Comments({ container, text, user: { id: "ada", name: "Ada" } });
+                wordsOf(doc.childCount, isSender ? THREADS : 0).forEach((word) => comments.add(word, "Is that so?"));
+                comments.on("changed", () => comments.threads());
+                return view([collaboration({ text }), commentHighlights({ comments, onSelect() {} })]);
+            },
+            { ".thalweg-comment": THREADS },
+        ),
 
     editingFirst: (doc) => withSuggestions(doc, 0, false),
     editing: (doc) => withSuggestions(doc, SUGGESTIONS, false),
@@ -105,32 +116,42 @@ function wordsOf(paragraphs: number, count: number): { from: number; to: number 
     const words = [...SENTENCE.matchAll(/\w+/g)];
     return Array.from({ length: count }, (_, i) => {
         const { 0: word, index } = words[(5 + Math.floor(i / paragraphs)) % words.length]!;
-        const from = i % paragraphs * (SENTENCE.length + 2) + 1 + index;
+        const from = (i % paragraphs) * (SENTENCE.length + 2) + 1 + index;
         return { from, to: from + word.length };
     });
 }
 
 /* Another user has suggested to replace each of the words. */
 function withSuggestions(doc: Node, count: number, suggesting: boolean): Promise<Pair> {
-    return sharedString(doc, (container, isSender) => {
-        const { text } = container.initialObjects;
-        const reviewer = new Suggestions({ container, text, user: { id: "eve", name: "Eve" } });
-        for (const { from, to } of wordsOf(doc.childCount, isSender ? count : 0).sort((one, other) => other.from - one.from)) {
-            reviewer.suggest([{ retain: from }, { delete: to - from }, { insert: "x" }]);
-        }
-        const suggestions = new Suggestions({ container, text, user: { id: "ada", name: "Ada" } });
-        suggestions.suggesting = suggesting;
-        suggestions.on("changed", () => suggestions.list());
-        return view([collaboration({ text, suggestions }), suggestionHighlights({ suggestions, onSelect() {} })]);
-    }, { ".thalweg-insertion": count, ".thalweg-deletion": count });
+    return sharedString(
+        doc,
+        (container, isSender) => {
+            const { text } = container.initialObjects;
+            const reviewer = new Suggestions({ container, text, user: { id: "eve", name: "Eve" } });
+            for (const { from, to } of wordsOf(doc.childCount, isSender ? count : 0).sort(
+                (one, other) => other.from - one.from,
+            )) {
+                reviewer.suggest([{ retain: from }, { delete: to - from }, { insert: "x" }]);
+            }
+            const suggestions = new Suggestions({ container, text, user: { id: "ada", name: "Ada" } });
+            suggestions.suggesting = suggesting;
+            suggestions.on("changed", () => suggestions.list());
+            return view([collaboration({ text, suggestions }), suggestionHighlights({ suggestions, onSelect() {} })]);
+        },
+        { ".thalweg-insertion": count, ".thalweg-deletion": count },
+    );
 }
 
 const PARTS = { initialObjects: { text: SharedString, comments: SharedMap } };
-const openDocument = (client: ThalwegClient, doc: Node) => client.open("text", PARTS, { initialize: ({ text }) => void setInitialContent(text, doc) });
+const openDocument = (client: ThalwegClient, doc: Node) =>
+    client.open("text", PARTS, { initialize: ({ text }) => void setInitialContent(text, doc) });
 
 /** @param highlights how many elements of each selector the editors must have */
-async function sharedString(doc: Node, edit: (container: Awaited<ReturnType<typeof openDocument>>, isSender: boolean) => EditorView,
-    highlights: Record<string, number> = {}): Promise<Pair> {
+async function sharedString(
+    doc: Node,
+    edit: (container: Awaited<ReturnType<typeof openDocument>>, isSender: boolean) => EditorView,
+    highlights: Record<string, number> = {},
+): Promise<Pair> {
     const service = ThalwegClient.inMemory();
     const [ada, bob] = [service.client("ada", { summaries: false }), service.client("bob", { summaries: false })];
     const open = async (client: ThalwegClient) => edit(await openDocument(client, doc), client === ada);
@@ -163,7 +184,13 @@ let pair: Pair;
 let typed = 0;
 
 async function prepare(product: string, paragraphs: number): Promise<void> {
-    pair = await products[product]!(schema.node("doc", null, Array.from({ length: paragraphs }, () => schema.node("paragraph", null, schema.text(SENTENCE)))));
+    pair = await products[product]!(
+        schema.node(
+            "doc",
+            null,
+            Array.from({ length: paragraphs }, () => schema.node("paragraph", null, schema.text(SENTENCE))),
+        ),
+    );
 }
 
 async function type(keystrokes: number): Promise<void> {
@@ -171,7 +198,7 @@ async function type(keystrokes: number): Promise<void> {
     for (let i = 0; i < keystrokes; i++, typed++) {
         const { tr } = sender.state;
         if (typed % LETTERS_PER_PARAGRAPH === 0) {
-            const index = (typed / LETTERS_PER_PARAGRAPH * 37 + 50) % tr.doc.childCount;
+            const index = ((typed / LETTERS_PER_PARAGRAPH) * 37 + 50) % tr.doc.childCount;
             tr.setSelection(TextSelection.create(tr.doc, tr.doc.resolve(0).posAtIndex(index) + 31));
         }
         sender.dispatch(tr.insertText(SENTENCE[typed % SENTENCE.length]!));
@@ -184,7 +211,9 @@ async function receive(keystrokes: number): Promise<void> {
     transactions = 0;
     await pair.deliver();
     if (transactions !== keystrokes || !pair.receiver.state.doc.eq(pair.sender.state.doc)) {
-        throw new Error(`the receiver has another document, or has made ${transactions} transactions for ${keystrokes} keystrokes`);
+        throw new Error(
+            `the receiver has another document, or has made ${transactions} transactions for ${keystrokes} keystrokes`,
+        );
     }
 }
 

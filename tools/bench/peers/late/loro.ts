@@ -4,8 +4,12 @@ import { LoroDoc, LoroMap, LoroText, UndoManager, type LoroTreeNode } from "loro
 import { at, isId, isText, textOf, wordsOf, type Content, type Entries, type Path, type Product } from "./model.js";
 import { sessionOf, valueKeys, withShownCells, type Peer } from "./peers.js";
 
-const read = (value: unknown): Content => (value instanceof LoroText ? wordsOf(value.toString())
-    : value instanceof LoroMap ? Object.fromEntries(value.keys().map((key) => [key, read(value.get(key))])) : value as string);
+const read = (value: unknown): Content =>
+    value instanceof LoroText
+        ? wordsOf(value.toString())
+        : value instanceof LoroMap
+          ? Object.fromEntries(value.keys().map((key) => [key, read(value.get(key))]))
+          : (value as string);
 
 const idOf = (node: LoroTreeNode) => String(node.data.get("page"));
 
@@ -21,10 +25,12 @@ function put(map: LoroMap, key: string, content: Content): void {
 }
 
 function readPages(nodes: readonly LoroTreeNode[]): Entries {
-    return Object.fromEntries(nodes.map((node) => {
-        const fields = Object.entries(read(node.data) as Entries).filter(([key]) => key !== "page");
-        return [idOf(node), { ...Object.fromEntries(fields), pages: readPages(node.children() ?? []) }];
-    }));
+    return Object.fromEntries(
+        nodes.map((node) => {
+            const fields = Object.entries(read(node.data) as Entries).filter(([key]) => key !== "page");
+            return [idOf(node), { ...Object.fromEntries(fields), pages: readPages(node.children() ?? []) }];
+        }),
+    );
 }
 
 class Document implements Peer {
@@ -41,7 +47,7 @@ class Document implements Peer {
     read(): Entries {
         // The simulation reads after each edit, which makes that one step.
         this.#doc.commit();
-        return withShownCells({ pages: readPages(this.#tree.roots()), ...read(this.#root) as Entries });
+        return withShownCells({ pages: readPages(this.#tree.roots()), ...(read(this.#root) as Entries) });
     }
 
     set(path: Path, content: Content): void {
@@ -102,7 +108,10 @@ class Document implements Peer {
     }
 
     #map(path: Path): LoroMap {
-        const [top, keys] = path[0] === "pages" ? [this.#node(path)!.data, path.slice(path.findLastIndex(isId) + 1)] : [this.#root, path];
+        const [top, keys] =
+            path[0] === "pages"
+                ? [this.#node(path)!.data, path.slice(path.findLastIndex(isId) + 1)]
+                : [this.#root, path];
         return keys.reduce<LoroMap>((map, key) => map.get(key) as LoroMap, top);
     }
 }

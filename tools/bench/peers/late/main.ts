@@ -19,23 +19,37 @@ const PRODUCTS = new Map<string, { title: string; load: () => Promise<Product> }
 ]);
 
 const option = (value: string) => ({ type: "string", default: value }) as const;
-const { values } = parseArgs({ options: { sessions: option("100"), seed: option("1"), products: option("thalweg,yjs,loro"), trace: { type: "boolean" } } });
-const trace = (step: string, source: { read(): Entries }) => values.trace && console.error(`${step}: ${JSON.stringify(source.read())}`);
+const { values } = parseArgs({
+    options: {
+        sessions: option("100"),
+        seed: option("1"),
+        products: option("thalweg,yjs,loro"),
+        trace: { type: "boolean" },
+    },
+});
+const trace = (step: string, source: { read(): Entries }) =>
+    values.trace && console.error(`${step}: ${JSON.stringify(source.read())}`);
 
 /** Returns the generator Mulberry32, for numbers from 0 to 1. */
 function generator(seed: number): () => number {
     let state = seed;
     return () => {
-        state = state + 0x6d2b79f5 | 0;
-        let bits = Math.imul(state ^ state >>> 15, state | 1);
-        bits ^= bits + Math.imul(bits ^ bits >>> 7, bits | 61);
-        return ((bits ^ bits >>> 14) >>> 0) / 2 ** 32;
+        state = (state + 0x6d2b79f5) | 0;
+        let bits = Math.imul(state ^ (state >>> 15), state | 1);
+        bits ^= bits + Math.imul(bits ^ (bits >>> 7), bits | 61);
+        return ((bits ^ (bits >>> 14)) >>> 0) / 2 ** 32;
     };
 }
 
 function firstContent(name: Choices["name"]): Entries {
     const some = (content: () => Entries) => Object.fromEntries([1, 2, 3].map(() => [name("id"), content()]));
-    return { pages: some(() => newPage(name)), grid: { columns: some(() => ({})), rows: some(() => ({})) }, folders: some(() => ({})), notes: { a: [name("w")] }, form: {} };
+    return {
+        pages: some(() => newPage(name)),
+        grid: { columns: some(() => ({})), rows: some(() => ({})) },
+        folders: some(() => ({})),
+        notes: { a: [name("w")] },
+        form: {},
+    };
 }
 
 async function play(open: Product, seed: number) {
@@ -45,7 +59,9 @@ async function play(open: Product, seed: number) {
     const name = (prefix: string) => [...fresh.add(`${prefix}${String(++names).padStart(4, "0")}`)].at(-1)!;
     const session = await open(USERS + 1, firstContent(name), generator(-seed));
     const oracle = new Oracle(USERS + 1, session.read());
-    const weighted = Object.entries(ACTIONS).flatMap(([title, [weight, action]]) => Array.from({ length: weight }, () => ({ title, action })));
+    const weighted = Object.entries(ACTIONS).flatMap(([title, [weight, action]]) =>
+        Array.from({ length: weight }, () => ({ title, action })),
+    );
     const result = { oracle, edits: 0, late: 0 };
     const points: (() => Promise<void>)[] = [];
 
@@ -69,7 +85,10 @@ async function play(open: Product, seed: number) {
     }
 
     for (let step = 0; step < STEPS; step++) {
-        const picker = (number: number) => <T>(options: readonly T[]) => options[Math.floor(number * options.length)];
+        const picker =
+            (number: number) =>
+            <T>(options: readonly T[]) =>
+                options[Math.floor(number * options.length)];
         const [user, kind, action] = [Math.floor(random() * USERS), random(), picker(random())(weighted)!];
         const choices = { first: picker(random()), second: picker(random()), name };
         if (kind < 0.15) {
@@ -79,10 +98,17 @@ async function play(open: Product, seed: number) {
             oracle.disconnected(user);
         } else if (kind < 0.25) {
             await synchronize(JOB);
-            edit(JOB, { title: "job", action: (job) => (job.set(["form", choices.first(FIELDS)!], name("v")), { plain: true }) }, choices);
+            edit(
+                JOB,
+                {
+                    title: "job",
+                    action: (job) => (job.set(["form", choices.first(FIELDS)!], name("v")), { plain: true }),
+                },
+                choices,
+            );
             await synchronize(JOB);
         } else if (kind < 0.27) {
-            points.push(...session.savePoint ? [session.savePoint()] : []);
+            points.push(...(session.savePoint ? [session.savePoint()] : []));
         } else if (kind < 0.28) {
             await choices.first(points)?.();
             oracle.restored(session.read());
@@ -120,25 +146,32 @@ for (const { title, load, results } of columns) {
     const open = await load();
     const seeds = Array.from({ length: positive("sessions") }, (_, index) => positive("seed") + index).values();
     // A session mostly waits for its service.
-    await Promise.all(Array.from({ length: AT_ONCE }, async () => {
-        for (const seed of seeds) {
-            const result = await play(open, seed);
-            results.push(result);
-            if (title === "Thalweg" && result.oracle.destroyed.size > 0) {
-                console.error(`${title}, seed ${seed}: ${[...result.oracle.destroyed.keys()].join(" ")}`);
+    await Promise.all(
+        Array.from({ length: AT_ONCE }, async () => {
+            for (const seed of seeds) {
+                const result = await play(open, seed);
+                results.push(result);
+                if (title === "Thalweg" && result.oracle.destroyed.size > 0) {
+                    console.error(`${title}, seed ${seed}: ${[...result.oracle.destroyed.keys()].join(" ")}`);
+                }
             }
-        }
-    }));
+        }),
+    );
 }
 
 const row = (title: string, count: (result: Result) => number) =>
-    console.log(`| ${title} | ${columns.map(({ results }) => results.reduce((sum, each) => sum + count(each), 0).toLocaleString("en")).join(" | ")} |`);
+    console.log(
+        `| ${title} | ${columns.map(({ results }) => results.reduce((sum, each) => sum + count(each), 0).toLocaleString("en")).join(" | ")} |`,
+    );
 console.log(`| | ${columns.map(({ title }) => title).join(" | ")} |\n| --- |${" ---: |".repeat(columns.length)}`);
 row("edits", ({ edits }) => edits);
 row("written values", ({ oracle }) => oracle.written);
 row("destroyed", ({ oracle }) => oracle.destroyed.size);
 for (const structure of STRUCTURES) {
-    row(`… in ${structure}`, ({ oracle }) => [...oracle.destroyed.values()].filter((each) => each === structure).length);
+    row(
+        `… in ${structure}`,
+        ({ oracle }) => [...oracle.destroyed.values()].filter((each) => each === structure).length,
+    );
 }
 row("edits that were returned as late", ({ late }) => late);
 row("values that went back to their authors", ({ oracle }) => oracle.handedBack);

@@ -59,7 +59,8 @@ export type Product = (users: number, content: Entries, random: () => number) =>
 
 export const isText = (content: Content | undefined): content is readonly string[] => Array.isArray(content);
 
-export const isObject = (content: Content | undefined): content is Entries => typeof content === "object" && !isText(content);
+export const isObject = (content: Content | undefined): content is Entries =>
+    typeof content === "object" && !isText(content);
 
 export const at = (root: Entries, path: Path): Entries => path.reduce((each, key) => each[key] as Entries, root);
 

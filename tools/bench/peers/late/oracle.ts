@@ -2,7 +2,15 @@
 
 import { isId, isObject, isText, type Content, type Entries, type Returned } from "./model.js";
 
-export const STRUCTURES = ["nested pages", "their descriptions", "cells of a matrix", "folders", "a map of texts", "a form", "drags of pages"] as const;
+export const STRUCTURES = [
+    "nested pages",
+    "their descriptions",
+    "cells of a matrix",
+    "folders",
+    "a map of texts",
+    "a form",
+    "drags of pages",
+] as const;
 
 export type Structure = (typeof STRUCTURES)[number];
 
@@ -17,16 +25,33 @@ interface Item {
 
 type Items = ReadonlyMap<string, Item>;
 
-const PARTS: Record<string, Structure> = { pages: STRUCTURES[0], grid: STRUCTURES[2], folders: STRUCTURES[3], notes: STRUCTURES[4], form: STRUCTURES[5] };
+const PARTS: Record<string, Structure> = {
+    pages: STRUCTURES[0],
+    grid: STRUCTURES[2],
+    folders: STRUCTURES[3],
+    notes: STRUCTURES[4],
+    form: STRUCTURES[5],
+};
 
 function itemsOf(document: Entries): Items {
     const items = new Map<string, Item>();
-    function visit(key: string, content: Content, structure: Structure, owner: string, within: readonly string[]): void {
+    function visit(
+        key: string,
+        content: Content,
+        structure: Structure,
+        owner: string,
+        within: readonly string[],
+    ): void {
         const place = `${owner}/${key}`;
         if (isText(content)) {
-            content.forEach((word) => items.set(word, { structure: structure === STRUCTURES[0] ? STRUCTURES[1] : structure, within: [...within, place] }));
+            content.forEach((word) =>
+                items.set(word, {
+                    structure: structure === STRUCTURES[0] ? STRUCTURES[1] : structure,
+                    within: [...within, place],
+                }),
+            );
         } else if (isObject(content)) {
-            const id = isId(key) ? key.replace(/\+*$/, "") : content["id"] as string | undefined;
+            const id = isId(key) ? key.replace(/\+*$/, "") : (content["id"] as string | undefined);
             if (id) {
                 items.set(id, { structure, within });
             }
@@ -92,7 +117,13 @@ export class Oracle {
     }
 
     /** @param isNew tells the names that the edit has invented from those that an undo brings back */
-    edited(user: number, earlier: Entries, later: Entries, { plain, target }: Edit, isNew: (name: string) => boolean): void {
+    edited(
+        user: number,
+        earlier: Entries,
+        later: Entries,
+        { plain, target }: Edit,
+        isNew: (name: string) => boolean,
+    ): void {
         const [work, before, after] = [this.#work[user]!, itemsOf(earlier), itemsOf(later)];
         const [gone, come] = [without(before, after), without(after, before)];
         for (const [name, item] of come) {
@@ -113,7 +144,9 @@ export class Oracle {
             work.plain.add(target);
         }
         // An undo does not say what it removes.
-        const tops = gone.filter(([name, { within }]) => isId(name) && !within.some((id) => goneNames.has(id))).map(([name]) => name);
+        const tops = gone
+            .filter(([name, { within }]) => isId(name) && !within.some((id) => goneNames.has(id)))
+            .map(([name]) => name);
         for (const each of target ? [target] : tops) {
             work.targets.add(each);
             if (this.#released[user]!.delete(each)) {
@@ -125,7 +158,7 @@ export class Oracle {
     synchronized(user: number, document: Entries, returned: Returned): void {
         const [work, before, after] = [this.#work[user]!, this.#saved, itemsOf(document)];
         for (const [name, { structure, place, within }] of without(before, after)) {
-            if (work.removed.has(name) || place && work.plain.has(place)) {
+            if (work.removed.has(name) || (place && work.plain.has(place))) {
                 continue;
             } else if (within.some((each) => work.repeated.has(each))) {
                 this.overruled++;
@@ -135,15 +168,20 @@ export class Oracle {
         }
         for (const [name, { within }] of before) {
             const [parent, seen] = [within.at(-1), this.#seen[user]!.get(name)?.within.at(-1)];
-            if (isId(name) && seen && seen !== parent && after.get(name)?.within.at(-1) !== parent
-                && ![...within, name].some((each) => work.repeated.has(each))) {
+            if (
+                isId(name) &&
+                seen &&
+                seen !== parent &&
+                after.get(name)?.within.at(-1) !== parent &&
+                ![...within, name].some((each) => work.repeated.has(each))
+            ) {
                 this.destroyed.set(`${name} in ${parent}`, STRUCTURES[6]);
             }
         }
         this.#seen[user] = after;
         const back = returned.documents.map(itemsOf);
         for (const [name, { structure, place }] of without(work.written, after)) {
-            if (work.removed.has(name) || place && work.overtaken.has(place) && work.plain.has(place)) {
+            if (work.removed.has(name) || (place && work.overtaken.has(place) && work.plain.has(place))) {
                 continue;
             } else if (back.some((items) => items.has(name))) {
                 this.handedBack++;

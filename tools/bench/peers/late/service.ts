@@ -7,8 +7,11 @@ import { WebSocket } from "ws";
 /** Starts the service, which ends with this program, and returns its address. */
 export async function startService(): Promise<string> {
     const home = process.env["JAVA_HOME"];
-    const child = spawn(home ? `${home}/bin/java` : "java", ["-XX:TieredStopAtLevel=1", "-jar", process.env["THALWEG_JAR"]!, "--port", "0", "--memory", "--no-demo"],
-        { stdio: ["ignore", "pipe", "inherit"] });
+    const child = spawn(
+        home ? `${home}/bin/java` : "java",
+        ["-XX:TieredStopAtLevel=1", "-jar", process.env["THALWEG_JAR"]!, "--port", "0", "--memory", "--no-demo"],
+        { stdio: ["ignore", "pipe", "inherit"] },
+    );
     process.once("exit", () => child.kill());
     for await (const line of createInterface(child.stdout)) {
         const [address] = /^http:\/\/[^\s/]+/.exec(line) ?? [];
@@ -38,7 +41,9 @@ export class Network {
             }
 
             override emit(event: string, ...details: unknown[]): boolean {
-                return event === "message" ? Boolean(deliver(() => super.emit(event, ...details))) : super.emit(event, ...details);
+                return event === "message"
+                    ? Boolean(deliver(() => super.emit(event, ...details)))
+                    : super.emit(event, ...details);
             }
         };
     }

@@ -2,24 +2,61 @@
 
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { InsecureTokenProvider, SchemaFactory, SharedDirectory, SharedMap, SharedMatrix, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration,
-    type Container, type Handle } from "thalweg/full";
-import { isId, isText, textOf, wordsOf, type Content, type Entries, type Path, type Product, type Replica } from "./model.js";
+import {
+    InsecureTokenProvider,
+    SchemaFactory,
+    SharedDirectory,
+    SharedMap,
+    SharedMatrix,
+    SharedString,
+    SharedTree,
+    ThalwegClient,
+    TreeViewConfiguration,
+    type Container,
+    type Handle,
+} from "thalweg/full";
+import {
+    isId,
+    isText,
+    textOf,
+    wordsOf,
+    type Content,
+    type Entries,
+    type Path,
+    type Product,
+    type Replica,
+} from "./model.js";
 import { Network, startService } from "./service.js";
 
 const LIMIT_MILLIS = 120_000;
 
-const SCHEMA = { initialObjects: { pages: SharedTree, grid: SharedMatrix, folders: SharedDirectory, notes: SharedMap, form: SharedTree } };
+const SCHEMA = {
+    initialObjects: {
+        pages: SharedTree,
+        grid: SharedMatrix,
+        folders: SharedDirectory,
+        notes: SharedMap,
+        form: SharedTree,
+    },
+};
 const factory = new SchemaFactory("late");
 class Detail extends factory.object("Detail", { id: factory.identifier, note: factory.string }) {}
 class Pages extends factory.arrayRecursive("Pages", [() => Page]) {}
-class Page extends factory.objectRecursive("Page",
-    { id: factory.identifier, title: factory.string, text: factory.handle, detail: factory.optional(Detail), pages: Pages }) {}
+class Page extends factory.objectRecursive("Page", {
+    id: factory.identifier,
+    title: factory.string,
+    text: factory.handle,
+    detail: factory.optional(Detail),
+    pages: Pages,
+}) {}
 const PAGES = new TreeViewConfiguration({ schema: Pages });
 const FORM = new TreeViewConfiguration({ schema: factory.map("Form", factory.string) });
 
 type Opened = Container<typeof SCHEMA>;
-type Folder = Pick<SharedDirectory, "entries" | "subdirectories" | "getSubDirectory" | "createSubDirectory" | "deleteSubDirectory" | "set" | "clear">;
+type Folder = Pick<
+    SharedDirectory,
+    "entries" | "subdirectories" | "getSubDirectory" | "createSubDirectory" | "deleteSubDirectory" | "set" | "clear"
+>;
 
 /** Returns the indexes of some ids. An id that an undo and a restore have both brought back gets a suffix. */
 function indexes(ids: readonly string[]): Map<string, number> {
@@ -49,7 +86,12 @@ class Document implements Replica {
     read(): Entries {
         const { grid, folders, notes } = this.#parts;
         const columns = this.#lines("columns");
-        const cells = (row: number) => Object.fromEntries([...columns].map(([id, column]) => [id, grid.getCell(row, column) as string]).filter(([, value]) => value));
+        const cells = (row: number) =>
+            Object.fromEntries(
+                [...columns]
+                    .map(([id, column]) => [id, grid.getCell(row, column) as string])
+                    .filter(([, value]) => value),
+            );
         return {
             pages: this.#readPages(this.#list(["pages"])),
             grid: { columns: mapValues(columns, () => ({})), rows: mapValues(this.#lines("rows"), cells) },
@@ -63,11 +105,18 @@ class Document implements Replica {
         const [key, parent] = [path.at(-1)!, path.slice(0, -1)];
         this.#container.edit(() => {
             switch (path[0]) {
-                case "pages": return this.#setInTree(parent, key, content);
-                case "grid": return this.#setInGrid(path, content);
-                case "folders": return void (isId(key) ? this.#folder(parent).createSubDirectory(key) : this.#folder(parent).set(key, content as string));
-                case "notes": return this.#parts.notes.set(key, isText(content) ? this.#newText(content) : content as string);
-                default: return void this.#form.set(key, content as string);
+                case "pages":
+                    return this.#setInTree(parent, key, content);
+                case "grid":
+                    return this.#setInGrid(path, content);
+                case "folders":
+                    return void (isId(key)
+                        ? this.#folder(parent).createSubDirectory(key)
+                        : this.#folder(parent).set(key, content as string));
+                case "notes":
+                    return this.#parts.notes.set(key, isText(content) ? this.#newText(content) : (content as string));
+                default:
+                    return void this.#form.set(key, content as string);
             }
         });
     }
@@ -75,10 +124,17 @@ class Document implements Replica {
     remove(path: Path): void {
         const [key, parent] = [path.at(-1)!, path.slice(0, -1)];
         switch (path[0]) {
-            case "pages": return this.#list(parent).removeAt(this.#index(path));
-            case "grid": return this.#parts.grid[path[1] === "rows" ? "removeRows" : "removeCols"](this.#lines(path[1]!).get(key)!, 1);
-            case "folders": return void this.#folder(parent).deleteSubDirectory(key);
-            default: return void this.#parts.notes.delete(key);
+            case "pages":
+                return this.#list(parent).removeAt(this.#index(path));
+            case "grid":
+                return this.#parts.grid[path[1] === "rows" ? "removeRows" : "removeCols"](
+                    this.#lines(path[1]!).get(key)!,
+                    1,
+                );
+            case "folders":
+                return void this.#folder(parent).deleteSubDirectory(key);
+            default:
+                return void this.#parts.notes.delete(key);
         }
     }
 
@@ -87,13 +143,17 @@ class Document implements Replica {
     }
 
     append(path: Path, word: string): void {
-        const text = this.#text(path[0] === "notes" ? this.#parts.notes.get(path[1]!) : this.#page(path.slice(0, -1)).text);
+        const text = this.#text(
+            path[0] === "notes" ? this.#parts.notes.get(path[1]!) : this.#page(path.slice(0, -1)).text,
+        );
         text.insertText(text.getLength(), textOf([word]));
     }
 
     enter(field: string, value: string): void {
         // A form of thalweg/forms does the same. Earlier releases lack the hook.
-        const mark = Reflect.get(this.#form, Symbol.for("thalweg.formWrite")) as ((marked: boolean) => boolean) | undefined;
+        const mark = Reflect.get(this.#form, Symbol.for("thalweg.formWrite")) as
+            | ((marked: boolean) => boolean)
+            | undefined;
         mark?.call(this.#form, true);
         this.#form.set(field, value);
         mark?.call(this.#form, false);
@@ -144,14 +204,21 @@ class Document implements Replica {
     #readPages(pages: Pages): Entries {
         return mapValues(indexes(pages.map(({ id }) => id)), (index) => {
             const { title, text, detail, pages: below } = pages[index]!;
-            return { title, text: this.#words(text), ...detail && { detail: { id: detail.id, note: detail.note } }, pages: this.#readPages(below) };
+            return {
+                title,
+                text: this.#words(text),
+                ...(detail && { detail: { id: detail.id, note: detail.note } }),
+                pages: this.#readPages(below),
+            };
         });
     }
 
     #setInTree(parent: Path, key: string, content: Content): void {
         if (isId(key)) {
             const { title, text } = content as { title: string; text: string[] };
-            this.#list(parent).insertAtEnd(new Page({ id: key, title, text: this.#newText(text), pages: new Pages([]) }));
+            this.#list(parent).insertAtEnd(
+                new Page({ id: key, title, text: this.#newText(text), pages: new Pages([]) }),
+            );
         } else if (key === "detail") {
             this.#page(parent).detail = new Detail(content as { id: string; note: string });
         } else if (key === "note") {
@@ -164,8 +231,9 @@ class Document implements Replica {
     /* The first row and the first column have the ids. */
     #lines(axis: string): Map<string, number> {
         const { grid } = this.#parts;
-        const ids = Array.from({ length: axis === "rows" ? grid.rowCount : grid.colCount },
-            (_, index) => String(axis === "rows" ? grid.getCell(index, 0) : grid.getCell(0, index)));
+        const ids = Array.from({ length: axis === "rows" ? grid.rowCount : grid.colCount }, (_, index) =>
+            String(axis === "rows" ? grid.getCell(index, 0) : grid.getCell(0, index)),
+        );
         return new Map([...indexes(ids)].filter(([id]) => isId(id)));
     }
 
@@ -187,7 +255,10 @@ class Document implements Replica {
     }
 
     #readFolder(folder: Folder): Entries {
-        const below = [...folder.subdirectories()].map((name) => [name, this.#readFolder(folder.getSubDirectory(name)!)]);
+        const below = [...folder.subdirectories()].map((name) => [
+            name,
+            this.#readFolder(folder.getSubDirectory(name)!),
+        ]);
         return Object.fromEntries([...folder.entries(), ...below]);
     }
 }
@@ -216,7 +287,14 @@ const url = await startService();
 
 function join(name: string) {
     const network = new Network();
-    return { network, client: new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider("12345", { id: name }), webSocket: network.webSocket }) };
+    return {
+        network,
+        client: new ThalwegClient({
+            url,
+            tokenProvider: new InsecureTokenProvider("12345", { id: name }),
+            webSocket: network.webSocket,
+        }),
+    };
 }
 
 export const open: Product = async (count, content) => {
@@ -232,18 +310,22 @@ export const open: Product = async (count, content) => {
     });
     fill(new Document(saved), [], content);
     await saved.synced();
-    const users = await Promise.all(Array.from({ length: count }, async (_, index) => {
-        const { network, client } = join(`User ${index}`);
-        const container = await client.open(id, SCHEMA, { undoAll: true });
-        const user = { network, container, documents: [] as Entries[], late: 0, removal: false };
-        container.onRejectedEdit(({ code, edits }) => {
-            user.late += code?.startsWith("late-") ? edits.filter(({ reason }) => reason.startsWith("Another user")).length : 0;
-            user.removal ||= code === "late-removal";
-        });
-        container.onReturnedWork(({ document }) => user.documents.push(new Document(document).read()));
-        await container.connected();
-        return user;
-    }));
+    const users = await Promise.all(
+        Array.from({ length: count }, async (_, index) => {
+            const { network, client } = join(`User ${index}`);
+            const container = await client.open(id, SCHEMA, { undoAll: true });
+            const user = { network, container, documents: [] as Entries[], late: 0, removal: false };
+            container.onRejectedEdit(({ code, edits }) => {
+                user.late += code?.startsWith("late-")
+                    ? edits.filter(({ reason }) => reason.startsWith("Another user")).length
+                    : 0;
+                user.removal ||= code === "late-removal";
+            });
+            container.onReturnedWork(({ document }) => user.documents.push(new Document(document).read()));
+            await container.connected();
+            return user;
+        }),
+    );
     await until(() => users.every(({ container }) => container.sequenceNumber === saved.sequenceNumber));
     users.forEach(({ network }) => network.pause());
     return {
@@ -255,7 +337,10 @@ export const open: Product = async (count, content) => {
             const { network, container } = user;
             network.resume();
             container.connect();
-            const isSettled = () => container.connectionState === "connected" && !container.dirty && container.sequenceNumber === saved.sequenceNumber;
+            const isSettled = () =>
+                container.connectionState === "connected" &&
+                !container.dirty &&
+                container.sequenceNumber === saved.sequenceNumber;
             await until(isSettled);
             // Returned work comes in a later turn.
             await until(isSettled);
@@ -271,6 +356,7 @@ export const open: Product = async (count, content) => {
                 await until(() => saved.sequenceNumber >= sequenceNumber);
             };
         },
-        close: async () => void await Promise.all([saved, ...users.map(({ container }) => container)].map((each) => each.close())),
+        close: async () =>
+            void (await Promise.all([saved, ...users.map(({ container }) => container)].map((each) => each.close()))),
     };
 };

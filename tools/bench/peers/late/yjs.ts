@@ -4,11 +4,19 @@ import * as Y from "yjs";
 import { at, isText, textOf, wordsOf, type Content, type Entries, type Path, type Product } from "./model.js";
 import { sessionOf, valueKeys, withShownCells, type Peer } from "./peers.js";
 
-const read = (value: unknown): Content => (value instanceof Y.Text ? wordsOf(value.toString())
-    : value instanceof Y.Map ? Object.fromEntries([...value.entries()].map(([key, each]) => [key, read(each)])) : value as string);
+const read = (value: unknown): Content =>
+    value instanceof Y.Text
+        ? wordsOf(value.toString())
+        : value instanceof Y.Map
+          ? Object.fromEntries([...value.entries()].map(([key, each]) => [key, read(each)]))
+          : (value as string);
 
-const create = (content: Content): unknown => (typeof content === "string" ? content
-    : isText(content) ? new Y.Text(textOf(content)) : new Y.Map(Object.entries(content).map(([key, each]) => [key, create(each)])));
+const create = (content: Content): unknown =>
+    typeof content === "string"
+        ? content
+        : isText(content)
+          ? new Y.Text(textOf(content))
+          : new Y.Map(Object.entries(content).map(([key, each]) => [key, create(each)]));
 
 class Document implements Peer {
     readonly #doc = new Y.Doc();

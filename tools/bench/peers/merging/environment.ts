@@ -3,7 +3,17 @@
 import { JSDOM } from "jsdom";
 
 const { window } = new JSDOM("<!doctype html><body></body>", { pretendToBeVisual: true });
-for (const name of ["window", "document", "navigator", "Node", "Element", "HTMLElement", "KeyboardEvent", "getComputedStyle", "requestAnimationFrame"]) {
+for (const name of [
+    "window",
+    "document",
+    "navigator",
+    "Node",
+    "Element",
+    "HTMLElement",
+    "KeyboardEvent",
+    "getComputedStyle",
+    "requestAnimationFrame",
+]) {
     Object.defineProperty(globalThis, name, { value: window[name], configurable: true });
 }
 

@@ -26,14 +26,25 @@ const NAMES = ["Ada", "Bob", "Eve"];
 const EXCHANGE_LIMIT_MILLIS = 120_000;
 
 const extensions = [StarterKit.configure({ undoRedo: false, link: false, trailingNode: false }), TableKit];
-const editorWith = (binding: AnyExtension) => new Editor({ element: document.createElement("div"), extensions: [...extensions, binding],
-    injectCSS: false, enableInputRules: false, enablePasteRules: false, editorProps: { handleScrollToSelection: () => true } });
+const editorWith = (binding: AnyExtension) =>
+    new Editor({
+        element: document.createElement("div"),
+        extensions: [...extensions, binding],
+        injectCSS: false,
+        enableInputRules: false,
+        enablePasteRules: false,
+        editorProps: { handleScrollToSelection: () => true },
+    });
 
 const thalweg: Product = async (content) => {
     const service = ThalwegClient.inMemory();
     const clients = NAMES.map((name) => service.client(name));
-    const open = (client: (typeof clients)[number]) => client.open("page", { initialObjects: { text: SharedString } },
-        { initialize: ({ text }) => void setInitialContent(text, content, extensions) });
+    const open = (client: (typeof clients)[number]) =>
+        client.open(
+            "page",
+            { initialObjects: { text: SharedString } },
+            { initialize: ({ text }) => void setInitialContent(text, content, extensions) },
+        );
     const containers: Awaited<ReturnType<typeof open>>[] = [];
     for (const client of clients) {
         containers.push(await open(client));
@@ -49,7 +60,13 @@ const thalweg: Product = async (content) => {
         async exchange(users) {
             users.forEach((user) => service.resume(clients[user]));
             const online = users.map((user) => containers[user]!);
-            const isSettled = () => online.every((each) => each.connectionState === "connected" && !each.dirty && each.sequenceNumber === online[0]!.sequenceNumber);
+            const isSettled = () =>
+                online.every(
+                    (each) =>
+                        each.connectionState === "connected" &&
+                        !each.dirty &&
+                        each.sequenceNumber === online[0]!.sequenceNumber,
+                );
             await service.settled();
             for (const end = performance.now() + EXCHANGE_LIMIT_MILLIS; !isSettled(); await service.settled()) {
                 if (performance.now() > end) {
@@ -74,9 +91,15 @@ const yjs: Product = async (content, random) => {
         peer.doc.on("update", (update, origin) => origin === "remote" || peer.outbox.push(update));
         return peer;
     });
-    const editors = peers.map(({ doc }) => editorWith(Extension.create({
-        name: "yjs", priority: 1000, addProseMirrorPlugins: () => [ySyncPlugin(doc.getXmlFragment("text")) as Plugin, yUndoPlugin()],
-    })));
+    const editors = peers.map(({ doc }) =>
+        editorWith(
+            Extension.create({
+                name: "yjs",
+                priority: 1000,
+                addProseMirrorPlugins: () => [ySyncPlugin(doc.getXmlFragment("text")) as Plugin, yUndoPlugin()],
+            }),
+        ),
+    );
     await sleep(1);
     return {
         editors,
@@ -98,4 +121,7 @@ const yjs: Product = async (content, random) => {
     };
 };
 
-export const PRODUCTS = new Map([["thalweg", { title: "Thalweg", open: thalweg }], ["yjs", { title: "Yjs", open: yjs }]]);
+export const PRODUCTS = new Map([
+    ["thalweg", { title: "Thalweg", open: thalweg }],
+    ["yjs", { title: "Yjs", open: yjs }],
+]);

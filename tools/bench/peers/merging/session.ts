@@ -38,9 +38,20 @@ export class Session {
     /* Whether each missing letter has disappeared at a return. */
     readonly #missing = new Map<string, boolean>();
 
-    constructor(readonly replicas: Replicas, readonly words: Words) {
-        this.users = replicas.editors.map((editor, index) =>
-            ({ index, editor, own: new Set(), fresh: new Set(), commands: [], foreignCommands: [], edited: false, actions: 0 }));
+    constructor(
+        readonly replicas: Replicas,
+        readonly words: Words,
+    ) {
+        this.users = replicas.editors.map((editor, index) => ({
+            index,
+            editor,
+            own: new Set(),
+            fresh: new Set(),
+            commands: [],
+            foreignCommands: [],
+            edited: false,
+            actions: 0,
+        }));
         this.#sent = new Set(survey(replicas.editors[0]!.state.doc).places.keys());
     }
 
@@ -48,7 +59,11 @@ export class Session {
         const { view } = user.editor;
         const { selection, doc } = view.state;
         if (!selection.empty || !selection.$head.parent.isTextblock) {
-            view.dispatch(view.state.tr.setSelection(TextSelection.findFrom(selection.$head, -1, true) ?? TextSelection.atStart(doc)));
+            view.dispatch(
+                view.state.tr.setSelection(
+                    TextSelection.findFrom(selection.$head, -1, true) ?? TextSelection.atStart(doc),
+                ),
+            );
         }
         view.dispatch(view.state.tr.insertText(letter));
         user.edited = true;
@@ -95,14 +110,20 @@ export class Session {
         if (!atReturn && !online.some(({ edited }) => edited)) {
             return;
         }
-        this.users.forEach((user) => user.foreignCommands.push(...online.filter((other) => other !== user).flatMap(({ commands }) => commands)));
-        const views = online.some((user) => user.commands.length + user.foreignCommands.length > 0) && online.map(({ editor }) => survey(editor.state.doc));
+        this.users.forEach((user) =>
+            user.foreignCommands.push(...online.filter((other) => other !== user).flatMap(({ commands }) => commands)),
+        );
+        const views =
+            online.some((user) => user.commands.length + user.foreignCommands.length > 0) &&
+            online.map(({ editor }) => survey(editor.state.doc));
         await this.replicas.exchange(online.map(({ index }) => index));
         online.forEach(({ fresh }) => fresh.forEach((letter) => this.#sent.add(letter)));
         if (views) {
             this.#check(online, views, atReturn);
         }
-        online.forEach((user) => Object.assign(user, { commands: [], foreignCommands: [], edited: false }).fresh.clear());
+        online.forEach((user) =>
+            Object.assign(user, { commands: [], foreignCommands: [], edited: false }).fresh.clear(),
+        );
     }
 
     #check(online: readonly User[], views: readonly Survey[], atReturn: boolean): void {
@@ -126,13 +147,17 @@ export class Session {
         }
         online.forEach(({ fresh, foreignCommands }, index) => {
             if (foreignCommands.length > 0) {
-                movedLetters(views[index]!, after, fresh, new Set(foreignCommands.flat())).forEach((letter) => this.#find("moved", letter, atReturn));
+                movedLetters(views[index]!, after, fresh, new Set(foreignCommands.flat())).forEach((letter) =>
+                    this.#find("moved", letter, atReturn),
+                );
             }
         });
     }
 
     close(): Finding[] {
-        this.#missing.forEach((atReturn, letter) => this.#deleters.get(letter)?.size || this.#find("lost", letter, atReturn));
+        this.#missing.forEach(
+            (atReturn, letter) => this.#deleters.get(letter)?.size || this.#find("lost", letter, atReturn),
+        );
         this.replicas.editors.forEach((editor) => editor.destroy());
         this.replicas.close();
         return [...this.#findings.values()];

@@ -14,10 +14,16 @@ const isFilled: Filter = ({ letters }) => letters.length > 0;
 
 /** Returns the positions between the words of a block, and at its ends. */
 const gaps = ({ node, position }: Block) =>
-    [...new Set([0, ...[...node.textContent.matchAll(/ /g)].map(({ index }) => index + 1), node.content.size])].map((offset) => position + 1 + offset);
+    [...new Set([0, ...[...node.textContent.matchAll(/ /g)].map(({ index }) => index + 1), node.content.size])].map(
+        (offset) => position + 1 + offset,
+    );
 
 class Writer {
-    constructor(readonly session: Session, readonly user: User, readonly editor = user.editor) {}
+    constructor(
+        readonly session: Session,
+        readonly user: User,
+        readonly editor = user.editor,
+    ) {}
 
     /** Returns the matching blocks, or else all. */
     blocks(filter: Filter = () => true): Block[] {
@@ -26,7 +32,10 @@ class Writer {
     }
 
     here(): Block {
-        return this.blocks().find(({ position }) => position + 1 === this.editor.state.selection.$head.start()) ?? this.blocks(isFilled)[0]!;
+        return (
+            this.blocks().find(({ position }) => position + 1 === this.editor.state.selection.$head.start()) ??
+            this.blocks(isFilled)[0]!
+        );
     }
 
     select(anchor: number, head = anchor): void {
@@ -57,7 +66,9 @@ class Writer {
     }
 
     press(key: string): void {
-        this.run(({ view }) => view.someProp("handleKeyDown", (handle) => handle(view, new KeyboardEvent("keydown", { key }))));
+        this.run(({ view }) =>
+            view.someProp("handleKeyDown", (handle) => handle(view, new KeyboardEvent("keydown", { key }))),
+        );
     }
 
     *backspace(keys: number): Pauses {
@@ -98,7 +109,10 @@ function* deleteWords(writer: Writer, a: number, b: number): Pauses {
 /* Deletes a whole line, or from the middle of one block to the middle of the next. */
 function* deleteBlocks(writer: Writer, a: number, b: number, c: number): Pauses {
     const all = writer.blocks();
-    const first = among(all.filter((block) => !inCell(block)), a);
+    const first = among(
+        all.filter((block) => !inCell(block)),
+        a,
+    );
     const next = all[all.indexOf(first) + 1];
     const last = next && !inCell(next) ? next : first;
     writer.select(among(gaps(first), b < 0.6 ? 0 : c), among(gaps(last), b < 0.6 && last !== first ? 0 : c));
@@ -115,11 +129,12 @@ function* bold(writer: Writer, a: number, b: number): Pauses {
     writer.select(gaps(writer.here()).at(-1)!);
 }
 
-const format = (filter: Filter, millis: number, command: (editor: User["editor"], chance: number) => boolean): Step => function* (writer, a, b, c) {
-    writer.goTo(filter, a, b);
-    yield millis;
-    writer.run((editor) => command(editor, c));
-};
+const format = (filter: Filter, millis: number, command: (editor: User["editor"], chance: number) => boolean): Step =>
+    function* (writer, a, b, c) {
+        writer.goTo(filter, a, b);
+        yield millis;
+        writer.run((editor) => command(editor, c));
+    };
 
 function* cutAndPaste(writer: Writer, a: number, b: number, c: number): Pauses {
     if (c < 0.7) {
@@ -134,24 +149,35 @@ function* cutAndPaste(writer: Writer, a: number, b: number, c: number): Pauses {
     yield 1500;
     writer.click((a + c) % 1, b);
     yield 400;
-    writer.run(({ view, state }) => view.dispatch(state.tr.replaceSelection(slice).setMeta("uiEvent", "paste")), "paste");
+    writer.run(
+        ({ view, state }) => view.dispatch(state.tr.replaceSelection(slice).setMeta("uiEvent", "paste")),
+        "paste",
+    );
 }
 
-const extendTable = (command: "addRowAfter" | "addColumnAfter"): Step => function* (writer, a, b) {
-    writer.goTo(inCell, a, b);
-    yield 1200;
-    writer.run(({ commands }) => commands[command]());
-    const { position } = writer.here();
-    const empty = writer.blocks((block) => inCell(block) && !isFilled(block)).find((block) => block.position > position);
-    if (empty) {
-        writer.select(empty.position + 1);
-    }
-};
+const extendTable = (command: "addRowAfter" | "addColumnAfter"): Step =>
+    function* (writer, a, b) {
+        writer.goTo(inCell, a, b);
+        yield 1200;
+        writer.run(({ commands }) => commands[command]());
+        const { position } = writer.here();
+        const empty = writer
+            .blocks((block) => inCell(block) && !isFilled(block))
+            .find((block) => block.position > position);
+        if (empty) {
+            writer.select(empty.position + 1);
+        }
+    };
 
-const reduceTable = (command: "deleteRow" | "deleteColumn") => format(inCell, 1200, ({ state, commands }) => {
-    const table = state.selection.$head.node(1);
-    return table.type.name === "table" && (command === "deleteRow" ? table : table.firstChild!).childCount > 2 && commands[command]();
-});
+const reduceTable = (command: "deleteRow" | "deleteColumn") =>
+    format(inCell, 1200, ({ state, commands }) => {
+        const table = state.selection.$head.node(1);
+        return (
+            table.type.name === "table" &&
+            (command === "deleteRow" ? table : table.firstChild!).childCount > 2 &&
+            commands[command]()
+        );
+    });
 
 function* undo(writer: Writer, a: number): Pauses {
     for (let times = a < 0.7 ? 1 : 2; times > 0; times--) {
@@ -170,9 +196,30 @@ const RATES: readonly (readonly [number, Step])[] = [
     [5, deleteWords],
     [3, deleteBlocks],
     [5, bold],
-    [2, format(({ parent }) => parent.type.name === "doc", 800, ({ commands }) => commands.toggleHeading({ level: 2 }))],
-    [2, format((block) => !inCell(block), 800, ({ commands }) => commands.toggleBulletList())],
-    [6, format(({ parent }) => parent.type.name === "listItem", 500, ({ commands }, c) => commands[c < 0.65 ? "sinkListItem" : "liftListItem"]("listItem"))],
+    [
+        2,
+        format(
+            ({ parent }) => parent.type.name === "doc",
+            800,
+            ({ commands }) => commands.toggleHeading({ level: 2 }),
+        ),
+    ],
+    [
+        2,
+        format(
+            (block) => !inCell(block),
+            800,
+            ({ commands }) => commands.toggleBulletList(),
+        ),
+    ],
+    [
+        6,
+        format(
+            ({ parent }) => parent.type.name === "listItem",
+            500,
+            ({ commands }, c) => commands[c < 0.65 ? "sinkListItem" : "liftListItem"]("listItem"),
+        ),
+    ],
     [5, cutAndPaste],
     [3, extendTable("addRowAfter")],
     [1, extendTable("addColumnAfter")],

@@ -25,11 +25,17 @@ interface Document {
 const ENTRIES = 10_000;
 const TRANSACTION = 500;
 const MODULE = "/module/thalweg-full.js";
-const thalweg = await import(MODULE) as typeof Thalweg;
+const thalweg = (await import(MODULE)) as typeof Thalweg;
 
 /** Returns 90 characters that differ for each number. */
 function line(index: number): string {
-    return Array.from({ length: 9 }, (_, word) => Math.abs(Math.sin(9 * index + word + 1)).toFixed(7).slice(0, 9)).join(" ") + "\n";
+    return (
+        Array.from({ length: 9 }, (_, word) =>
+            Math.abs(Math.sin(9 * index + word + 1))
+                .toFixed(7)
+                .slice(0, 9),
+        ).join(" ") + "\n"
+    );
 }
 
 async function openThalweg(shape: Shape, name: string, stored: boolean): Promise<Document> {
@@ -39,9 +45,12 @@ async function openThalweg(shape: Shape, name: string, stored: boolean): Promise
     const document = await client.open(name, schema, { store: stored ? name : undefined });
     const { map, text } = document.initialObjects;
     return {
-        write: (index) => shape === "map" ? map.set(`entry${index}`, line(index)) : text.insertText(text.getLength(), `${1e9 + index}${line(index)}`),
-        type: (index) => shape === "map" ? map.set(`entry${index}`, index) : text.insertText(index, "x"),
-        size: () => shape === "map" ? map.size : text.getText().length,
+        write: (index) =>
+            shape === "map"
+                ? map.set(`entry${index}`, line(index))
+                : text.insertText(text.getLength(), `${1e9 + index}${line(index)}`),
+        type: (index) => (shape === "map" ? map.set(`entry${index}`, index) : text.insertText(index, "x")),
+        size: () => (shape === "map" ? map.size : text.getText().length),
         edit: (edits) => document.edit(edits),
         settle: async () => {
             await (document.connectionState === "disconnected" ? undefined : document.synced());
@@ -58,9 +67,12 @@ async function openYjs(shape: Shape, name: string, stored: boolean): Promise<Doc
     await persistence?.whenSynced;
     const [map, text] = [document.getMap("map"), document.getText("text")];
     return {
-        write: (index) => shape === "map" ? map.set(`entry${index}`, line(index)) : text.insert(text.length, `${1e9 + index}${line(index)}`),
-        type: (index) => shape === "map" ? map.set(`entry${index}`, index) : text.insert(index, "x"),
-        size: () => shape === "map" ? map.size : text.toJSON().length,
+        write: (index) =>
+            shape === "map"
+                ? map.set(`entry${index}`, line(index))
+                : text.insert(text.length, `${1e9 + index}${line(index)}`),
+        type: (index) => (shape === "map" ? map.set(`entry${index}`, index) : text.insert(index, "x")),
+        size: () => (shape === "map" ? map.size : text.toJSON().length),
         edit: (edits) => document.transact(edits),
         settle: async () => {
             if (persistence) {

@@ -7,7 +7,13 @@ const [folder, ...ports] = process.argv.slice(2);
 for (const port of ports) {
     createServer((client) => {
         const server = connect(join(folder!, port));
-        client.on("error", () => {}).on("close", () => server.destroy()).pipe(server);
-        server.on("error", () => {}).on("close", () => client.destroy()).pipe(client);
+        client
+            .on("error", () => {})
+            .on("close", () => server.destroy())
+            .pipe(server);
+        server
+            .on("error", () => {})
+            .on("close", () => client.destroy())
+            .pipe(client);
     }).listen(Number(port), "127.0.0.1");
 }

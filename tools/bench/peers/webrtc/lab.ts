@@ -48,15 +48,27 @@ export async function eventually(check: () => Promise<unknown>): Promise<void> {
 }
 
 export function awaitPort(port: number): Promise<void> {
-    return eventually(() => new Promise((resolve, reject) => {
-        const socket = connect(port, "127.0.0.1", () => resolve(socket.destroy())).on("error", reject);
-    }));
+    return eventually(
+        () =>
+            new Promise((resolve, reject) => {
+                const socket = connect(port, "127.0.0.1", () => resolve(socket.destroy())).on("error", reject);
+            }),
+    );
 }
 
 /** Starts the service of the demo. */
 export async function startService(java: string): Promise<ChildProcess> {
-    const service = start(java, ["-XX:TieredStopAtLevel=1", "-jar", join(ROOT, "server-stub/target/thalweg-server-stub.jar"),
-        "--host", "127.0.0.1", "--port", String(SERVICE), "--data", join(folder, "data")]);
+    const service = start(java, [
+        "-XX:TieredStopAtLevel=1",
+        "-jar",
+        join(ROOT, "server-stub/target/thalweg-server-stub.jar"),
+        "--host",
+        "127.0.0.1",
+        "--port",
+        String(SERVICE),
+        "--data",
+        join(folder, "data"),
+    ]);
     await awaitPort(SERVICE);
     return service;
 }
@@ -70,15 +82,18 @@ export function servePages(files: Record<string, string> = {}): void {
         // For precise clocks.
         response.setHeader("cross-origin-opener-policy", "same-origin");
         response.setHeader("cross-origin-embedder-policy", "require-corp");
-        response.end(path.startsWith("/thalweg/") && existsSync(file) ? readFileSync(file) : files[path] ?? "<!doctype html>");
+        response.end(
+            path.startsWith("/thalweg/") && existsSync(file) ? readFileSync(file) : (files[path] ?? "<!doctype html>"),
+        );
     }).listen(PAGES, "127.0.0.1");
 }
 
 /** Starts a browser in this namespace, or in the second one. */
 export function launch(far = false): Promise<Browser> {
-    const installed = ["chromium", "chromium-browser", "google-chrome"]
-        .flatMap((name) => (process.env.PATH ?? "").split(delimiter).map((place) => join(place, name)))
-        .find((file) => existsSync(file)) ?? chromium.executablePath();
+    const installed =
+        ["chromium", "chromium-browser", "google-chrome"]
+            .flatMap((name) => (process.env.PATH ?? "").split(delimiter).map((place) => join(place, name)))
+            .find((file) => existsSync(file)) ?? chromium.executablePath();
     return chromium.launch({
         executablePath: far ? join(HERE, "far-chromium") : installed,
         env: { ...process.env, CHROMIUM: installed },

@@ -25,22 +25,34 @@ const edits = Number(values.edits);
 const warmUp = Math.ceil(edits / 3);
 
 const bundle = buildSync({
-    entryPoints: [join(HERE, "page.ts")], bundle: true, format: "esm", write: false, define: { global: "globalThis" },
+    entryPoints: [join(HERE, "page.ts")],
+    bundle: true,
+    format: "esm",
+    write: false,
+    define: { global: "globalThis" },
 });
-servePages({ "/page.js": bundle.outputFiles[0]!.text, "/": '<!doctype html><script type="module" src="/page.js"></script>' });
+servePages({
+    "/page.js": bundle.outputFiles[0]!.text,
+    "/": '<!doctype html><script type="module" src="/page.js"></script>',
+});
 start(process.execPath, [join(HERE, "node_modules/y-webrtc/bin/server.js")], { PORT: String(SIGNALING) });
 const [browser] = await Promise.all([launch(), startService(values.java), awaitPort(SIGNALING)]);
 
 const pages: Page[] = [];
 for (let i = 0; i < count; i++) {
     const page = await openPage(browser);
-    await page.evaluate(([service, signaling, name]) => joinAll(service, signaling, name),
-        [`http://127.0.0.1:${SERVICE}`, `ws://127.0.0.1:${SIGNALING}`, `peer${i}`] as const);
+    await page.evaluate(([service, signaling, name]) => joinAll(service, signaling, name), [
+        `http://127.0.0.1:${SERVICE}`,
+        `ws://127.0.0.1:${SIGNALING}`,
+        `peer${i}`,
+    ] as const);
     pages.push(page);
 }
 const names = await pages[0]!.evaluate(() => Object.keys(products));
 await eventually(async () => {
-    const links = await Promise.all(pages.map((page) => page.evaluate(() => Object.values(products).map((peer) => peer.links()))));
+    const links = await Promise.all(
+        pages.map((page) => page.evaluate(() => Object.values(products).map((peer) => peer.links()))),
+    );
     if (links.flat().some((number) => number !== count - 1)) {
         throw new Error(`the meshes are incomplete: ${JSON.stringify(links)}`);
     }
@@ -64,14 +76,18 @@ for (const name of names) {
         }
     });
     const [typed, ...received] = times;
-    latencies.push(typed!.map((time, i) => Math.max(...received.map((list) => list[i]!)) - time).slice(warmUp)
-        .toSorted((one, other) => one - other));
+    latencies.push(
+        typed!
+            .map((time, i) => Math.max(...received.map((list) => list[i]!)) - time)
+            .slice(warmUp)
+            .toSorted((one, other) => one - other),
+    );
 }
 
 console.log(`| until an edit has reached ${count - 1} peers | ${names.join(" | ")} |`);
 console.log(`| --- |${" ---: |".repeat(names.length)}`);
 for (const percent of [50, 90, 99]) {
-    const cells = latencies.map((sorted) => `${sorted[Math.ceil(sorted.length * percent / 100) - 1]!.toFixed(1)} ms`);
+    const cells = latencies.map((sorted) => `${sorted[Math.ceil((sorted.length * percent) / 100) - 1]!.toFixed(1)} ms`);
     console.log(`| p${percent} | ${cells.join(" | ")} |`);
 }
 await browser.close();

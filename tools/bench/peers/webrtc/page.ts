@@ -15,8 +15,11 @@ export interface Peer {
 const THALWEG = "/thalweg/peers/index.js";
 const now = (): number => performance.timeOrigin + performance.now();
 
-function peer(text: { readonly length: number; insert(position: number, text: string): unknown },
-    observe: (listener: () => void) => void, links: () => number): Peer {
+function peer(
+    text: { readonly length: number; insert(position: number, text: string): unknown },
+    observe: (listener: () => void) => void,
+    links: () => number,
+): Peer {
     const times: number[] = [];
     observe(() => {
         while (times.length < text.length) {
@@ -37,17 +40,32 @@ function yjs(signaling: string): Peer {
     const document = new Y.Doc();
     const text = document.getText();
     // The defaults are public servers.
-    const provider = new WebrtcProvider("bench", document, { signaling: [signaling], peerOpts: { config: { iceServers: [] } } });
-    return peer(text, (listener) => text.observe(listener),
-        () => [...provider.room?.webrtcConns.values() ?? []].filter((connection) => connection.connected).length);
+    const provider = new WebrtcProvider("bench", document, {
+        signaling: [signaling],
+        peerOpts: { config: { iceServers: [] } },
+    });
+    return peer(
+        text,
+        (listener) => text.observe(listener),
+        () => [...(provider.room?.webrtcConns.values() ?? [])].filter((connection) => connection.connected).length,
+    );
 }
 
 async function thalweg(url: string, name: string): Promise<Peer> {
     const { InsecureTokenProvider, openText } = await import(THALWEG);
-    const { text, session, network }: { text: TextDocument; session: Session; network(): { neighbors: { direct: boolean }[] } } =
-        await openText("bench", { url, tokenProvider: new InsecureTokenProvider("12345", name) });
-    return peer(text, (listener) => session.on("changed", listener),
-        () => network().neighbors.filter((neighbor) => neighbor.direct).length);
+    const {
+        text,
+        session,
+        network,
+    }: { text: TextDocument; session: Session; network(): { neighbors: { direct: boolean }[] } } = await openText(
+        "bench",
+        { url, tokenProvider: new InsecureTokenProvider("12345", name) },
+    );
+    return peer(
+        text,
+        (listener) => session.on("changed", listener),
+        () => network().neighbors.filter((neighbor) => neighbor.direct).length,
+    );
 }
 
 Object.assign(window, {

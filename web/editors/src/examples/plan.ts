@@ -51,7 +51,9 @@ async function openEditor(clients: Clients, name: string) {
             CommentHighlights.configure({ comments }),
             SuggestionHighlights.configure({ suggestions }),
         ],
-        editorProps: { attributes: { role: "textbox", "aria-label": "Plan", "aria-multiline": "true", spellcheck: "false" } },
+        editorProps: {
+            attributes: { role: "textbox", "aria-label": "Plan", "aria-multiline": "true", spellcheck: "false" },
+        },
     });
     return { client, container, comments, suggestions, editor };
 }

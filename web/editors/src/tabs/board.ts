@@ -18,7 +18,11 @@ const DRAG_DISTANCE = 4;
 
 export function initializeBoard(tree: SharedTree): void {
     const cards = (...titles: string[]) => titles.map((title) => ({ title }));
-    tree.viewWith(CONFIGURATION).initialize({ planned: cards("Fill bags", "Warn ferry"), started: cards("Read gauge"), done: cards("Walk levee") });
+    tree.viewWith(CONFIGURATION).initialize({
+        planned: cards("Fill bags", "Warn ferry"),
+        started: cards("Read gauge"),
+        done: cards("Walk levee"),
+    });
 }
 
 /** The board of one client. */
@@ -34,7 +38,11 @@ export class Board {
     constructor(tree: SharedTree) {
         this.#tree = tree;
         this.#view = tree.viewWith(CONFIGURATION);
-        this.element = element("div", { class: "board", role: "group", "aria-label": "Board: drag the cards, or use the arrow keys" });
+        this.element = element("div", {
+            class: "board",
+            role: "group",
+            "aria-label": "Board: drag the cards, or use the arrow keys",
+        });
         for (const key of KEYS) {
             const list = element("ul", { "aria-label": COLUMNS[key] });
             this.#lists.set(key, list);
@@ -48,11 +56,14 @@ export class Board {
         }
         const focused = document.activeElement;
         for (const [key, list] of this.#lists) {
-            arrange(list, this.#view.root[key].map((card) => {
-                const item = this.#items.get(card) ?? this.#create(card);
-                item.dataset.pending = String(this.#pending.has(card));
-                return item;
-            }));
+            arrange(
+                list,
+                this.#view.root[key].map((card) => {
+                    const item = this.#items.get(card) ?? this.#create(card);
+                    item.dataset.pending = String(this.#pending.has(card));
+                    return item;
+                }),
+            );
         }
         // A card loses the focus when it leaves its column.
         if (focused instanceof HTMLElement && focused !== document.activeElement && this.element.contains(focused)) {
@@ -85,7 +96,11 @@ export class Board {
     }
 
     #create(card: Card): HTMLElement {
-        const handle = element("button", { type: "button", "aria-roledescription": "card, moved with the arrow keys" }, card.title);
+        const handle = element(
+            "button",
+            { type: "button", "aria-roledescription": "card, moved with the arrow keys" },
+            card.title,
+        );
         const item = element("li", { "data-card": card.title }, handle);
         this.#items.set(card, item);
         handle.onpointerdown = (event) => event.isPrimary && event.button === 0 && this.#drag(card, item, event);
@@ -93,7 +108,10 @@ export class Board {
             const column = KEYS.indexOf(Tree.key(Tree.parent(card)!) as Column);
             const index = Tree.key(card) as number;
             const places: Record<string, [column: number, gap: number] | undefined> = {
-                ArrowLeft: [column - 1, index], ArrowRight: [column + 1, index], ArrowUp: [column, index - 1], ArrowDown: [column, index + 2],
+                ArrowLeft: [column - 1, index],
+                ArrowRight: [column + 1, index],
+                ArrowUp: [column, index - 1],
+                ArrowDown: [column, index + 2],
             };
             const place = places[event.key];
             if (place) {
@@ -111,7 +129,8 @@ export class Board {
         const columns = [...this.element.children] as HTMLElement[];
         const columnAt = ({ clientX, clientY }: PointerEvent) =>
             columns.find((column) => document.elementsFromPoint(clientX, clientY).includes(column));
-        const mark = (target?: HTMLElement) => columns.forEach((column) => column.classList.toggle("target", column === target));
+        const mark = (target?: HTMLElement) =>
+            columns.forEach((column) => column.classList.toggle("target", column === target));
         const end = () => {
             over.abort();
             item.classList.remove("dragged");
@@ -119,23 +138,32 @@ export class Board {
             mark();
         };
         // The listeners are on the window, because an edit of the other client can move the card meanwhile.
-        addEventListener("pointermove", (event) => {
-            const [x, y] = [event.pageX - start.pageX, event.pageY - start.pageY];
-            if (item.classList.contains("dragged") || Math.hypot(x, y) >= DRAG_DISTANCE) {
-                item.classList.add("dragged");
-                item.style.translate = `${x}px ${y}px`;
-                mark(columnAt(event));
-            }
-        }, options);
-        addEventListener("pointerup", (event) => {
-            const column = item.classList.contains("dragged") ? columnAt(event) : undefined;
-            end();
-            if (column) {
-                const above = [...column.querySelectorAll("li")].map((each) => each.getBoundingClientRect())
-                    .filter(({ top, height }) => top + height / 2 < event.clientY);
-                this.#move(card, column.dataset.column as Column, above.length);
-            }
-        }, options);
+        addEventListener(
+            "pointermove",
+            (event) => {
+                const [x, y] = [event.pageX - start.pageX, event.pageY - start.pageY];
+                if (item.classList.contains("dragged") || Math.hypot(x, y) >= DRAG_DISTANCE) {
+                    item.classList.add("dragged");
+                    item.style.translate = `${x}px ${y}px`;
+                    mark(columnAt(event));
+                }
+            },
+            options,
+        );
+        addEventListener(
+            "pointerup",
+            (event) => {
+                const column = item.classList.contains("dragged") ? columnAt(event) : undefined;
+                end();
+                if (column) {
+                    const above = [...column.querySelectorAll("li")]
+                        .map((each) => each.getBoundingClientRect())
+                        .filter(({ top, height }) => top + height / 2 < event.clientY);
+                    this.#move(card, column.dataset.column as Column, above.length);
+                }
+            },
+            options,
+        );
         addEventListener("pointercancel", end, options);
     }
 }

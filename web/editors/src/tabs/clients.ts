@@ -53,10 +53,13 @@ export async function proofread(service: Service, document: string): Promise<boo
  */
 export async function findService(server: string, id?: string): Promise<Service> {
     const url = (server || new URL("./", location.href).href).replace(/\/+$/, "");
-    const grant = new URLSearchParams(location.search).has("loopback") ? undefined
+    const grant = new URLSearchParams(location.search).has("loopback")
+        ? undefined
         : await requestToken(url, "", "A").catch(() => undefined);
     if (!grant?.tenantId) {
-        throw new Error("It needs the Java service, and this page is not connected to one. The command ./demo starts it.");
+        throw new Error(
+            "It needs the Java service, and this page is not connected to one. The command ./demo starts it.",
+        );
     }
     // So the address of the page shares the documents of all tabs. The first tab puts its id there when it has one.
     for (;;) {
@@ -71,7 +74,8 @@ export async function findService(server: string, id?: string): Promise<Service>
 
 /** Returns a client of the user with the id `demo-NAME`. */
 export function clientOf({ url, tenant }: Service, name: string, link?: Link): ThalwegClient {
-    const fetchToken = async ({ documentId }: { documentId: string }) => (await requestToken(url, documentId, name)).token;
+    const fetchToken = async ({ documentId }: { documentId: string }) =>
+        (await requestToken(url, documentId, name)).token;
     return new ThalwegClient({ url, tenant, tokenProvider: { fetchToken }, webSocket: link?.webSocket });
 }
 
@@ -92,8 +96,13 @@ export const randomId = () => crypto.getRandomValues(new Uint32Array(4)).join("-
  * @param prefix the beginning of the document's id
  * @param latency returns the delay of the links, in milliseconds
  */
-export async function openBoth<S extends ContainerSchema>(service: Service, prefix: string, schema: S,
-    initialize: (objects: InitialObjects<S>) => void, latency: () => number): Promise<[Client<S>, Client<S>]> {
+export async function openBoth<S extends ContainerSchema>(
+    service: Service,
+    prefix: string,
+    schema: S,
+    initialize: (objects: InitialObjects<S>) => void,
+    latency: () => number,
+): Promise<[Client<S>, Client<S>]> {
     const open = async (letter: string): Promise<Client<S>> => {
         const name = letter + service.visitor;
         const link = new Link(latency);

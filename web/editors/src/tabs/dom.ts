@@ -1,6 +1,9 @@
 /** Creates an element. Strings among the children become text. */
-export function element<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, attributes: Record<string, string> = {},
-    ...children: (Node | string)[]): HTMLElementTagNameMap[Tag] {
+export function element<Tag extends keyof HTMLElementTagNameMap>(
+    tag: Tag,
+    attributes: Record<string, string> = {},
+    ...children: (Node | string)[]
+): HTMLElementTagNameMap[Tag] {
     const created = document.createElement(tag);
     for (const [name, value] of Object.entries(attributes)) {
         created.setAttribute(name, value);

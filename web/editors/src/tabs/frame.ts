@@ -8,7 +8,11 @@ import { setUnsaved, unsavedBeside, watchUnsaved } from "./unsaved.js";
 
 /** The work that a client holds beside its pending edits. */
 const HELD: Partial<Record<Piece["kind"], string>> = {
-    values: "a value in its form", comment: "an unsent comment", returned: "returned work", upload: "an upload", file: "a failed image",
+    values: "a value in its form",
+    comment: "an unsent comment",
+    returned: "returned work",
+    upload: "an upload",
+    file: "a failed image",
 };
 
 /** What a tab shows in one client. */
@@ -63,11 +67,23 @@ export class Frame<S extends ContainerSchema> {
         };
         action.classList.add("race");
         const [a, b] = clients.map((client, side) => this.#client(client, contents[side]));
-        this.element = element("div", { class: "rig tab", "data-clients": "2", "data-state": "loading" }, this.#explanation,
+        this.element = element(
+            "div",
+            { class: "rig tab", "data-clients": "2", "data-state": "loading" },
+            this.#explanation,
             element("div", { class: "strip" }, action),
-            element("div", { class: "controls" }, element("label", {}, element("span", {}, "Latency"), this.#slider, this.#millis)),
-            element("div", { class: "stamp-line" }, element("span", { class: "stamp", role: "status" }, this.#title, this.#detail)),
-            element("div", { class: "columns" }, a, b, middle));
+            element(
+                "div",
+                { class: "controls" },
+                element("label", {}, element("span", {}, "Latency"), this.#slider, this.#millis),
+            ),
+            element(
+                "div",
+                { class: "stamp-line" },
+                element("span", { class: "stamp", role: "status" }, this.#title, this.#detail),
+            ),
+            element("div", { class: "columns" }, a, b, middle),
+        );
         for (const { container } of clients) {
             container.on("*", () => this.#updateSoon());
         }
@@ -91,14 +107,20 @@ export class Frame<S extends ContainerSchema> {
         setText(this.#millis, `${latency.value} ms`);
         this.#updates.forEach((update) => update());
         const [own, others] = [this.#status(), unsavedBeside(tab)];
-        const [state, title, detail] = own ? [own[0], own[1], others ? `${own[2]}; more in ${others}` : own[2]]
-            : others ? ["revising", "Not saved", `work waits in ${others}`] : ["converged", "Converged", "replicas identical, nothing pending"];
+        const [state, title, detail] = own
+            ? [own[0], own[1], others ? `${own[2]}; more in ${others}` : own[2]]
+            : others
+              ? ["revising", "Not saved", `work waits in ${others}`]
+              : ["converged", "Converged", "replicas identical, nothing pending"];
         this.element.dataset.state = state;
         setText(this.#title, title);
         setText(this.#detail, ` — ${detail}`);
         // A frame that is being opened, or that another document has replaced, does not speak for the tab.
         if (this.element.isConnected) {
-            setUnsaved(tab, clients.some(({ container }) => container.dirty || workOf(container).unsaved));
+            setUnsaved(
+                tab,
+                clients.some(({ container }) => container.dirty || workOf(container).unsaved),
+            );
         }
     }
 
@@ -106,14 +128,24 @@ export class Frame<S extends ContainerSchema> {
     #status(): [state: string, title: string, detail: string] | undefined {
         const { clients, contents } = this.#options;
         const cut = clients.filter(({ link }) => link.isCut).map(({ letter }) => letter);
-        const held = clients.flatMap(({ letter, container }) =>
-            workOf(container).pieces.flatMap(({ kind }) => (HELD[kind] ? `${letter} has ${HELD[kind]}` : [])).slice(0, 1)).join(", ");
-        return cut.length > 0 ? ["cut", "Link cut", cut.join(" and ")]
-            : clients.some(({ container }) => container.disposed) ? ["cut", "Closed", "reload the page"]
-            : clients.some(({ container }) => container.connectionState !== "connected") ? ["revising", "Connecting", "edits are kept"]
-            : clients.some(({ container }) => container.dirty) || contents[0].state() !== contents[1].state()
-                ? ["revising", "Revising", "edits in flight"]
-                : held ? ["revising", "Not saved", held] : undefined;
+        const held = clients
+            .flatMap(({ letter, container }) =>
+                workOf(container)
+                    .pieces.flatMap(({ kind }) => (HELD[kind] ? `${letter} has ${HELD[kind]}` : []))
+                    .slice(0, 1),
+            )
+            .join(", ");
+        return cut.length > 0
+            ? ["cut", "Link cut", cut.join(" and ")]
+            : clients.some(({ container }) => container.disposed)
+              ? ["cut", "Closed", "reload the page"]
+              : clients.some(({ container }) => container.connectionState !== "connected")
+                ? ["revising", "Connecting", "edits are kept"]
+                : clients.some(({ container }) => container.dirty) || contents[0].state() !== contents[1].state()
+                  ? ["revising", "Revising", "edits in flight"]
+                  : held
+                    ? ["revising", "Not saved", held]
+                    : undefined;
     }
 
     /* Events come in bursts, and in the middle of edits. */
@@ -128,7 +160,12 @@ export class Frame<S extends ContainerSchema> {
     }
 
     #client(client: Client<S>, content: Content): HTMLElement {
-        const { letter, user: { name }, link, container } = client;
+        const {
+            letter,
+            user: { name },
+            link,
+            container,
+        } = client;
         const people = Object.assign(element("thalweg-people"), { container });
         const status = Object.assign(element("thalweg-status"), { container });
         const toggle = button("", "link", () => {
@@ -141,13 +178,21 @@ export class Frame<S extends ContainerSchema> {
             }
             this.update();
         });
-        const section = element("section", { class: "client", "data-client": letter.toLowerCase(), "aria-label": `Client ${name}` },
+        const section = element(
+            "section",
+            { class: "client", "data-client": letter.toLowerCase(), "aria-label": `Client ${name}` },
             element("div", { class: "client-head" }, element("h3", {}, `Client ${name}`), people, status),
-            element("div", { class: "client-foot" }, toggle), ...content.elements);
+            element("div", { class: "client-foot" }, toggle),
+            ...content.elements,
+        );
         this.#updates.push(() => {
             const count = container.dirty ? container.unsentEdits.length : 0;
             section.dataset.pending = String(count);
-            section.dataset.connection = link.isCut ? "disconnected" : container.connectionState === "connected" ? "connected" : "connecting";
+            section.dataset.connection = link.isCut
+                ? "disconnected"
+                : container.connectionState === "connected"
+                  ? "connected"
+                  : "connecting";
             setText(toggle, link.isCut ? "Restore link" : "Cut link");
             toggle.ariaLabel = `${toggle.textContent} of client ${name}`;
             content.update?.();

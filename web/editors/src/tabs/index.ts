@@ -75,7 +75,14 @@ export async function show(place: HTMLElement, name: string, server: string, lat
 
 /** Shows the tab "Document" with a new document, on a page that has no other tabs. Throws an error if there is no service. */
 export async function embedDocument(place: HTMLElement, server: string): Promise<void> {
-    const latency = element("input", { type: "range", min: "0", max: "2000", step: "50", value: "300", "data-control": "latency" });
+    const latency = element("input", {
+        type: "range",
+        min: "0",
+        max: "2000",
+        step: "50",
+        value: "300",
+        "data-control": "latency",
+    });
     const tab = await openReport(await findService(server, randomId()), latency);
     place.replaceChildren(tab.element);
     tab.shown("document");

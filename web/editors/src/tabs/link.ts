@@ -85,7 +85,10 @@ class Direction {
     send(frame: string, arrive: () => void): void {
         const millis = DELAYED.test(frame) ? this.#latency() : 0;
         const due = millis > 0 ? new Promise((resolve) => setTimeout(resolve, millis)) : undefined;
-        this.#last = this.#last.then(() => due).then(() => (this.#dropped ? undefined : arrive())).catch(reportError);
+        this.#last = this.#last
+            .then(() => due)
+            .then(() => (this.#dropped ? undefined : arrive()))
+            .catch(reportError);
     }
 
     drop(): void {

@@ -14,7 +14,10 @@ export function menu(label: string, ...controls: Element[]): HTMLElement {
         if (open) {
             const { signal } = (listening = new AbortController());
             for (const type of ["pointerdown", "keydown", "keyup"]) {
-                document.addEventListener(type, ({ target }) => whole.contains(target as Node) || show(false), { signal, capture: true });
+                document.addEventListener(type, ({ target }) => whole.contains(target as Node) || show(false), {
+                    signal,
+                    capture: true,
+                });
             }
         }
     }

@@ -25,7 +25,8 @@ const CONTENT = `<h2>Flood plan</h2>
 <ul><li>Sandbags go to the mill asap</li></ul>`;
 
 const EXPLANATIONS: Record<string, string> = {
-    document: "Type, comment, drag cards, and accept or decline what the Java service suggests. Cut a link: the edits merge when it is restored, unless both have dragged one card.",
+    document:
+        "Type, comment, drag cards, and accept or decline what the Java service suggests. Cut a link: the edits merge when it is restored, unless both have dragged one card.",
     history: "The service knows who changed what. Edit the document, then restore any point: that is one more edit.",
 };
 const TOOLBAR_BUTTONS = 3;
@@ -47,7 +48,11 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
     addEventListener("popstate", () => contractInAddress() === shownContract || location.reload());
 
     async function replace(fill: (document: string) => Promise<string>): Promise<void> {
-        const [old, address, contract] = [tab, new URL(location.href), String(crypto.getRandomValues(new Uint32Array(1)))];
+        const [old, address, contract] = [
+            tab,
+            new URL(location.href),
+            String(crypto.getRandomValues(new Uint32Array(1))),
+        ];
         const next = await openDocument(contract, fill);
         await old.save().catch((error) => {
             next.close();
@@ -62,17 +67,27 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
         window.history.pushState(window.history.state, "", address);
     }
 
-    async function openDocument(contract: string | null, fill?: (document: string) => Promise<string>): Promise<OpenReport> {
+    async function openDocument(
+        contract: string | null,
+        fill?: (document: string) => Promise<string>,
+    ): Promise<OpenReport> {
         let created = false;
-        const clients = await openBoth(service, `thalweg-demo-report-${contract ? `${contract}-` : ""}`, SCHEMA, ({ text, board }) => {
-            created = !fill && setInitialContent(text, CONTENT, [KIT]);
-            initializeBoard(board);
-        }, () => latency.valueAsNumber);
+        const clients = await openBoth(
+            service,
+            `thalweg-demo-report-${contract ? `${contract}-` : ""}`,
+            SCHEMA,
+            ({ text, board }) => {
+                created = !fill && setInitialContent(text, CONTENT, [KIT]);
+                initializeBoard(board);
+            },
+            () => latency.valueAsNumber,
+        );
         const closeClients = () => clients.forEach(({ container }) => void container.close());
-        const status = await fill?.(clients[0].container.id!).catch((error) => {
-            closeClients();
-            throw error;
-        }) ?? "";
+        const status =
+            (await fill?.(clients[0].container.id!).catch((error) => {
+                closeClients();
+                throw error;
+            })) ?? "";
         const imported = contract !== null && !created;
         const contents = clients.map((client) => new Report(client, service));
         if (created) {
@@ -85,7 +100,14 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
             contents[1].race(" Bring ropes.", -1);
         });
         const frame = new Frame({ title: "Document", clients, contents, latency, action, middle: history });
-        const word = wordControls({ service, clients, suggestions: contents[0].suggestions, imported, status, replace });
+        const word = wordControls({
+            service,
+            clients,
+            suggestions: contents[0].suggestions,
+            imported,
+            status,
+            replace,
+        });
         frame.element.classList.toggle("contract", imported);
         frame.element.querySelector(".columns")!.before(word);
         return {
@@ -114,16 +136,28 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
         get element() {
             return tab.element;
         },
-        shown: (shown) => tab.shown(name = shown),
+        shown: (shown) => tab.shown((name = shown)),
     };
 }
 
 function historyOf({ client, container, user }: Client<typeof SCHEMA>): HTMLElement {
     // By default, a restore leaves comments as they are. Here they are restored like all other edits.
-    const history = Object.assign(element("thalweg-history"), { client, container, parts: Object.keys(SCHEMA.initialObjects) });
-    return element("section", { class: "sequencer", "aria-label": "History in the service", hidden: "" },
-        element("div", { class: "station" }, element("h3", {}, "History in the service"),
-            element("p", { class: "note" }, `read and restored by client ${user.name}`)), history);
+    const history = Object.assign(element("thalweg-history"), {
+        client,
+        container,
+        parts: Object.keys(SCHEMA.initialObjects),
+    });
+    return element(
+        "section",
+        { class: "sequencer", "aria-label": "History in the service", hidden: "" },
+        element(
+            "div",
+            { class: "station" },
+            element("h3", {}, "History in the service"),
+            element("p", { class: "note" }, `read and restored by client ${user.name}`),
+        ),
+        history,
+    );
 }
 
 /** The document in one client. */
@@ -151,9 +185,20 @@ class Report implements Content {
                 SuggestionHighlights.configure({ suggestions }),
                 AttachedImages.configure({ container }),
             ],
-            editorProps: { attributes: { role: "textbox", "aria-label": `Text of client ${user.name}`, "aria-multiline": "true", spellcheck: "false" } },
+            editorProps: {
+                attributes: {
+                    role: "textbox",
+                    "aria-label": `Text of client ${user.name}`,
+                    "aria-multiline": "true",
+                    spellcheck: "false",
+                },
+            },
         });
-        const threads = Object.assign(element("thalweg-threads"), { comments: this.#comments, suggestions, editor: this.#editor });
+        const threads = Object.assign(element("thalweg-threads"), {
+            comments: this.#comments,
+            suggestions,
+            editor: this.#editor,
+        });
         this.proofreading = new Proofreading(service, client);
         this.#editor.on("focus", () => this.proofreading.hint.replaceChildren());
         this.#board = new Board(board);
@@ -173,7 +218,11 @@ class Report implements Content {
     }
 
     state(): string {
-        return JSON.stringify([this.#objects.text.collaborative().contents(), this.#comments.threads(), this.#objects.board.toJson()]);
+        return JSON.stringify([
+            this.#objects.text.collaborative().contents(),
+            this.#comments.threads(),
+            this.#objects.board.toJson(),
+        ]);
     }
 
     /** Comments on the first occurrence of some words. */

@@ -10,17 +10,35 @@ const SCHEMA = { initialObjects: { sandbags: SharedCell, approved: SharedCell } 
 const STEP = 100;
 
 export async function openOrder(service: Service, latency: HTMLInputElement): Promise<Tab> {
-    const clients = await openBoth(service, "thalweg-demo-rule-", SCHEMA, ({ sandbags }) => sandbags.set(400), () => latency.valueAsNumber);
+    const clients = await openBoth(
+        service,
+        "thalweg-demo-rule-",
+        SCHEMA,
+        ({ sandbags }) => sandbags.set(400),
+        () => latency.valueAsNumber,
+    );
     // The method ends with the first brace at its own indentation.
     const method = /^ {4}static void check[^]*?^ {4}}/m.exec(source)![0];
     const lines = method.split(/\r?\n/).map((line) => element("span", {}, `${line.slice(4)}\n`));
-    const middle = element("section", { class: "sequencer", "aria-label": "Java service" },
-        element("div", { class: "station" }, element("h3", {}, "Java service"),
+    const middle = element(
+        "section",
+        { class: "sequencer", "aria-label": "Java service" },
+        element(
+            "div",
+            { class: "station" },
+            element("h3", {}, "Java service"),
             element("p", { class: "note" }, "calls this method before it stores an edit"),
-            element("pre", { tabindex: "0", role: "group", "aria-label": "The rule" }, element("code", { "data-rule": "" }, ...lines))));
+            element(
+                "pre",
+                { tabindex: "0", role: "group", "aria-label": "The rule" },
+                element("code", { "data-rule": "" }, ...lines),
+            ),
+        ),
+    );
     for (const { container } of clients) {
         container.onRejectedEdit(({ reason }) =>
-            lines.forEach((line) => line.classList.toggle("rejecting", line.textContent.includes(`"${reason}"`))));
+            lines.forEach((line) => line.classList.toggle("rejecting", line.textContent.includes(`"${reason}"`))),
+        );
         container.on("dirty", () => lines.forEach((line) => line.classList.remove("rejecting")));
     }
     const contents = clients.map(order);
@@ -29,7 +47,11 @@ export async function openOrder(service: Service, latency: HTMLInputElement): Pr
     const frame = new Frame({ title: "Rule", clients, contents, latency, action, middle });
     return {
         element: frame.element,
-        shown: (name) => frame.show(name, "The service rejects an edit before others see it, and the author’s client takes it back."),
+        shown: (name) =>
+            frame.show(
+                name,
+                "The service rejects an edit before others see it, and the author’s client takes it back.",
+            ),
     };
 }
 
@@ -59,8 +81,10 @@ function order({ container }: Client<typeof SCHEMA>): Content & { toggleApproval
     fewer.ariaLabel = `${STEP} sandbags fewer`;
     more.ariaLabel = `${STEP} sandbags more`;
     const approve = button("", "approve", toggleApproval);
-    const rows = [row("sandbags", sandbags, () => String(amount()), fewer, more),
-        row("approved", approved, () => (approved.get() ? "yes" : "no"), approve)];
+    const rows = [
+        row("sandbags", sandbags, () => String(amount()), fewer, more),
+        row("approved", approved, () => (approved.get() ? "yes" : "no"), approve),
+    ];
 
     const seen = element("p", { class: "note received" });
     let received = 0;
@@ -84,8 +108,14 @@ function row(key: string, cell: SharedCell, text: () => string, ...buttons: HTML
     let saved = text();
     const value = element("span", { class: "row-value" });
     const reason = element("span", { class: "row-note pending-note", role: "alert" });
-    const item = element("li", { class: "row", "data-key": key },
-        element("span", { class: "row-name" }, key), value, element("span", { class: "row-actions" }, ...buttons), reason);
+    const item = element(
+        "li",
+        { class: "row", "data-key": key },
+        element("span", { class: "row-name" }, key),
+        value,
+        element("span", { class: "row-actions" }, ...buttons),
+        reason,
+    );
     return {
         element: item,
         update(reasons: Map<string, string>) {

@@ -8,7 +8,11 @@ const unsaved = new Set<string>();
 const listeners = new Map<string, () => void>();
 
 /** Returns the names of the other tabs with unsaved work, or an empty text. */
-export const unsavedBeside = (tab: string) => [...unsaved].filter((each) => each !== tab).sort().join(", ");
+export const unsavedBeside = (tab: string) =>
+    [...unsaved]
+        .filter((each) => each !== tab)
+        .sort()
+        .join(", ");
 
 /** Sets the function that updates the stamp of a tab. */
 export function watchUnsaved(tab: string, listener: () => void): void {
@@ -30,7 +34,14 @@ export function tellStructures(): void {
 }
 
 if (mount) {
-    const read = () => setUnsaved(STRUCTURES, mount.querySelector('[data-client]:not([data-pending="0"]), [data-has-returned]') !== null);
-    new MutationObserver(read).observe(mount, { subtree: true, attributeFilter: ["data-pending", "data-has-returned"] });
+    const read = () =>
+        setUnsaved(
+            STRUCTURES,
+            mount.querySelector('[data-client]:not([data-pending="0"]), [data-has-returned]') !== null,
+        );
+    new MutationObserver(read).observe(mount, {
+        subtree: true,
+        attributeFilter: ["data-pending", "data-has-returned"],
+    });
     read();
 }

@@ -64,10 +64,13 @@ export function wordControls<S extends ContainerSchema>(options: WordOptions<S>)
         buttons.forEach((each) => enable(each, false));
         setText(status, "One moment …");
         failed = false;
-        setText(status, await action().catch((error) => {
-            failed = true;
-            return `That has failed: ${messageOf(error)}.`;
-        }));
+        setText(
+            status,
+            await action().catch((error) => {
+                failed = true;
+                return `That has failed: ${messageOf(error)}.`;
+            }),
+        );
         buttons.forEach((each) => enable(each, true));
     }
 
@@ -81,9 +84,14 @@ export function wordControls<S extends ContainerSchema>(options: WordOptions<S>)
         if (offline) {
             throw new Error(`the file would lack the edits of client ${offline.user.name}. Restore its link first`);
         }
-        await Promise.all(clients.filter(({ container }) => container.dirty).map(({ container }) => container.synced()));
+        await Promise.all(
+            clients.filter(({ container }) => container.dirty).map(({ container }) => container.synced()),
+        );
         const { file } = await request<{ file: string }>();
-        element("a", { href: `data:${MEDIA_TYPE};base64,${file}`, download: imported ? "Redline.docx" : "Flood plan.docx" }).click();
+        element("a", {
+            href: `data:${MEDIA_TYPE};base64,${file}`,
+            download: imported ? "Redline.docx" : "Flood plan.docx",
+        }).click();
         return `${imported ? "It is your file, with the edits as tracked changes. " : ""}Edit the file in Word or LibreOffice and upload it. You can keep typing here.`;
     }
 
@@ -93,23 +101,33 @@ export function wordControls<S extends ContainerSchema>(options: WordOptions<S>)
         decisions = answer.decisions;
         const accepted = decisions.filter((each) => each.accepted).length;
         apply.hidden = pending(true).length + pending(false).length === 0;
-        return `The file has added ${counted(answer.suggestions, "suggestion")} and ${counted(comments, "comment")}`
-            + (conflicts > 0 ? `, with ${counted(conflicts, "conflict")}.` : ".")
-            + (decisions.length > 0 ? ` The reviewer has accepted ${counted(accepted, "change")} and declined ${decisions.length - accepted}.` : "")
-            + leftOut(omissions.filter((kind) => kind !== "decision"));
+        return (
+            `The file has added ${counted(answer.suggestions, "suggestion")} and ${counted(comments, "comment")}` +
+            (conflicts > 0 ? `, with ${counted(conflicts, "conflict")}.` : ".") +
+            (decisions.length > 0
+                ? ` The reviewer has accepted ${counted(accepted, "change")} and declined ${decisions.length - accepted}.`
+                : "") +
+            leftOut(omissions.filter((kind) => kind !== "decision"))
+        );
     }
 
     async function open(file: string): Promise<string> {
         await options.replace(async (document) => {
             const { omissions } = await request<{ omissions: string[] }>(file, document);
-            return "The contract has a new address, so other visitors stay in the previous document until you invite them again. "
-                + `Add a clause with Enter: numbers and references follow.${omissions.length > 0 ? ` Only the file has: ${omissions.join(", ")}.` : ""}`;
+            return (
+                "The contract has a new address, so other visitors stay in the previous document until you invite them again. " +
+                `Add a clause with Enter: numbers and references follow.${omissions.length > 0 ? ` Only the file has: ${omissions.join(", ")}.` : ""}`
+            );
         });
         return "";
     }
 
     function pending(accepted: boolean): string[] {
-        return decisions.flatMap((each) => (each.accepted === accepted && each.suggestion && suggestions.range(each.suggestion) ? [each.suggestion] : []));
+        return decisions.flatMap((each) =>
+            each.accepted === accepted && each.suggestion && suggestions.range(each.suggestion)
+                ? [each.suggestion]
+                : [],
+        );
     }
 
     function applyDecisions(): void {

@@ -15,13 +15,20 @@ import { open, synced } from "./provider.ts";
 
 const provider = await open("editor");
 export const editor = new Editor({
-  element: document.querySelector("main")!,
-  extensions: [
-    StarterKit.configure({ undoRedo: false, trailingNode: false }), TableKit, Image, TaskList, TaskItem.configure({ nested: true }),
-    TextStyleKit, Subscript, Superscript, Highlight.configure({ multicolor: true }),
-    TextAlign.configure({ types: ["paragraph", "heading", "codeBlock", "image"] }),
-    Collaboration.configure({ document: provider.document }),
-    CollaborationCaret.configure({ provider, user: { name: "Ada", color: "#1d63c9" } }),
-  ],
+    element: document.querySelector("main")!,
+    extensions: [
+        StarterKit.configure({ undoRedo: false, trailingNode: false }),
+        TableKit,
+        Image,
+        TaskList,
+        TaskItem.configure({ nested: true }),
+        TextStyleKit,
+        Subscript,
+        Superscript,
+        Highlight.configure({ multicolor: true }),
+        TextAlign.configure({ types: ["paragraph", "heading", "codeBlock", "image"] }),
+        Collaboration.configure({ document: provider.document }),
+        CollaborationCaret.configure({ provider, user: { name: "Ada", color: "#1d63c9" } }),
+    ],
 });
 bound(() => synced(provider));

@@ -8,11 +8,11 @@ const provider = await open("tiptap");
 const element = document.querySelector("main")!;
 element.replaceChildren();
 export const editor = new Editor({
-  element,
-  extensions: [
-    StarterKit.configure({ undoRedo: false }),
-    Collaboration.configure({ document: provider.document }),
-    CollaborationCaret.configure({ provider, user: { name: "Ada", color: "#1d63c9" } }),
-  ],
+    element,
+    extensions: [
+        StarterKit.configure({ undoRedo: false }),
+        Collaboration.configure({ document: provider.document }),
+        CollaborationCaret.configure({ provider, user: { name: "Ada", color: "#1d63c9" } }),
+    ],
 });
 bound(() => synced(provider));
