@@ -62,7 +62,8 @@ export class ThalwegField extends NgControl implements OnInit {
             this.#field()?.refresh();
         });
         effect(() => {
-            const [state, shown] = [this.#state(), this.#shown()];
+            const state = this.#state();
+            const shown = this.#shown();
             untracked(() => this.#show(state, shown));
         });
     }

@@ -93,7 +93,9 @@ function injectOpening<T>(
     id: MaybeSignal<string | undefined>,
     storeFor: (id: string) => OpeningStore<T>,
 ): OpeningSignals<T> {
-    const [opening, name, outside] = [injectStore(id, storeFor), toSignal(id), injectOutside()];
+    const opening = injectStore(id, storeFor);
+    const name = toSignal(id);
+    const outside = injectOutside();
     const retry = () => {
         const present = name();
         return present == null ? undefined : outside(() => storeFor(present).retry());
@@ -192,11 +194,13 @@ function injectHandle<T>(
     handle: MaybeSignal<Handle | undefined>,
     storeFor: (document: Container, handle: Handle) => Store<T>,
 ): Signal<T | undefined> {
-    const [container, given] = [toSignal(document), toSignal(handle)];
+    const container = toSignal(document);
+    const given = toSignal(handle);
     const url = computed(() => given()?.url);
     return injectStore(
         () => {
-            const [each, path] = [container(), url()];
+            const each = container();
+            const path = url();
             return each && path !== undefined ? ([each, path] as const) : undefined;
         },
         ([each, path]) => storeFor(each, { type: "__fluid_handle__", url: path }),
@@ -234,7 +238,9 @@ function injectBinding<E extends HTMLElement, O extends object>(
     element: View<E>,
     options: MaybeSignal<O | undefined>,
 ): void {
-    const [view, latest, stable] = [toSignal(element), toSignal(options), stableOptions<O>()];
+    const view = toSignal(element);
+    const latest = toSignal(options);
+    const stable = stableOptions<O>();
     const given = computed(() => stable(latest()));
     const binding = signal<FormBinding | undefined>(undefined);
     injectSubscription(

@@ -41,7 +41,8 @@ export function injectStore<S, T>(
     source: MaybeSignal<S>,
     storeFor: (source: NonNullable<S>) => Store<T>,
 ): Signal<T | Missing<S>> {
-    const [current, outside] = [toSignal(source), injectOutside()];
+    const current = toSignal(source);
+    const outside = injectOutside();
     const store = computed(() => {
         const value = current();
         return value == null ? undefined : outside(() => storeFor(value));

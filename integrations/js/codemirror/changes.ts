@@ -41,7 +41,9 @@ export function withPresentText(transaction: Transaction): readonly TransactionS
     if (!transaction.isUserEvent("move.drop")) {
         return [transaction];
     }
-    let [moved, start, end] = ["", 0, 0];
+    let moved = "";
+    let start = 0;
+    let end = 0;
     transaction.changes.iterChangedRanges((from, to, newFrom, newTo) => {
         moved += transaction.startState.sliceDoc(from, to);
         [start, end] = newFrom < newTo ? [newFrom, newTo] : [start, end];
@@ -100,9 +102,12 @@ function replacement(before: string, after: string): Edit[] {
     if (before === "" || after === "") {
         return [{ delete: before.length }, { insert: after }];
     }
-    const [old, next] = [before.match(CHARACTERS)!, after.match(CHARACTERS)!];
+    const old = before.match(CHARACTERS)!;
+    const next = after.match(CHARACTERS)!;
     const edits: Edit[] = [];
-    let [i, j, kept] = [0, 0, 0];
+    let i = 0;
+    let j = 0;
+    let kept = 0;
     const replaceUntil = (iEnd: number, jEnd: number) => {
         if (iEnd > i || jEnd > j) {
             edits.push(
@@ -117,7 +122,8 @@ function replacement(before: string, after: string): Edit[] {
         if (origin >= 0) {
             replaceUntil(origin, index);
             kept += old[origin]!.length;
-            [i, j] = [origin + 1, index + 1];
+            i = origin + 1;
+            j = index + 1;
         }
     });
     replaceUntil(old.length, next.length);

@@ -320,10 +320,8 @@ class Connection implements PluginValue {
         const ranges: Range<Decoration>[] = [];
         const { length } = this.view.state.doc;
         for (const cursor of this.binding.cursors()) {
-            const [from, to] = [
-                Math.min(cursor.anchor, cursor.head, length),
-                Math.min(Math.max(cursor.anchor, cursor.head), length),
-            ];
+            const from = Math.min(cursor.anchor, cursor.head, length);
+            const to = Math.min(Math.max(cursor.anchor, cursor.head), length);
             ranges.push(Decoration.widget({ widget: new Caret(cursor), side: 1 }).range(Math.min(cursor.head, length)));
             if (from < to) {
                 const attributes = { style: `background-color: ${selectionColor(cursor)}` };

@@ -175,7 +175,8 @@ export class Anchors {
     #readThreads(): void {
         for (const id of this.#stale) {
             this.#stale.delete(id);
-            const [thread, known] = [this.store.thread(this.url, id), this.#byId.get(id)];
+            const thread = this.store.thread(this.url, id);
+            const known = this.#byId.get(id);
             if (thread && !known) {
                 this.#byId.set(id, this.#load(new Anchor(id, firstOf(thread))));
                 this.#all = undefined;
@@ -242,7 +243,8 @@ export class Anchors {
         } finally {
             this.#scheduled = false;
         }
-        const [ids, right] = [this.#unreported, this.#right];
+        const ids = this.#unreported;
+        const right = this.#right;
         if (ids.size > 0 || right !== this.#reportedRight) {
             this.#unreported = new Set();
             this.#reportedRight = right;
@@ -309,10 +311,8 @@ export class Anchors {
 
     /* Returns whether the rule for comments accepts a move that comes without an edit of the text, and it is one. */
     #restores(anchor: Anchor): boolean {
-        const [stored, { from, to }] = [
-            anchor.words(this.characters, this.#stored(anchor.id)),
-            anchor.words(this.characters)!,
-        ];
+        const stored = anchor.words(this.characters, this.#stored(anchor.id));
+        const { from, to } = anchor.words(this.characters)!;
         return (
             !stored ||
             ((from !== stored.from || to !== stored.to) &&

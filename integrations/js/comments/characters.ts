@@ -21,7 +21,8 @@ export interface Replacement extends TextRange {
 /** Returns the replacements of some edits in ascending order. No two are adjacent. The start of a block becomes a line feed, unless it is a picture. */
 export function replacementsOf(edits: readonly Edit[]): Replacement[] {
     const all: { from: number; to: number; inserted: string; at: number }[] = [];
-    let [passed, position] = [0, 0];
+    let passed = 0;
+    let position = 0;
     for (const edit of edits) {
         if ("retain" in edit) {
             passed += edit.retain;

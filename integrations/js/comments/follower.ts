@@ -59,7 +59,9 @@ export class Follower {
         if (!last) {
             return;
         }
-        const [start, end, growth] = [replacements[0]!.from, last.to, last.at + last.inserted.length - last.to];
+        const start = replacements[0]!.from;
+        const end = last.to;
+        const growth = last.at + last.inserted.length - last.to;
         // A typed letter brings words back only at their place.
         const isTyping = replacements.length === 1 && last.inserted.length <= 1;
         const affected: Anchor[] = [];

@@ -53,7 +53,8 @@ function within({ before, after }: Context, words: TextRange, from: number, to: 
 
 /* Returns the number of equal characters next to the words. */
 function agreement(one: Context, other: Context): number {
-    let [left, right] = [0, 0];
+    let left = 0;
+    let right = 0;
     while (left < one.before.length && one.before.at(-1 - left) === other.before.at(-1 - left)) {
         left++;
     }
@@ -142,7 +143,8 @@ export class Insertions {
                 next++;
             }
             if (next < all.length && all[next]!.at < from + words.length) {
-                const [range, insertion] = [{ from, to: from + words.length }, all[next]!];
+                const range = { from, to: from + words.length };
+                const insertion = all[next]!;
                 const extent = { from: Math.min(from, insertion.at), to: Math.max(range.to, endOf(insertion)) };
                 found.push({ range, insertion, extent, neighbours: new Neighbours(this.characters, range) });
                 this.#found.set(words, found);
@@ -217,7 +219,8 @@ export class Anchor {
 
     /** Takes the range that another client has chosen. */
     adopt({ from, to }: TextRange): void {
-        [this.from, this.to] = [from, to];
+        this.from = from;
+        this.to = to;
         this.#losses.forEach((loss) => (loss.recovered ||= loss.major));
         this.#updateReach();
         this.#overwritten = false;
@@ -337,7 +340,9 @@ export class Anchor {
                 this.#losses
                     .slice(this.#losses.indexOf(loss))
                     .forEach((each) => Object.assign(each, { recovered: true, head: "", tail: "" }));
-                [this.from, this.to, this.#overwritten] = [found.from, found.to, false];
+                this.from = found.from;
+                this.to = found.to;
+                this.#overwritten = false;
                 this.#updateReach();
                 break;
             }

@@ -23,7 +23,8 @@ function asPlace(value: JsonValue | undefined): Place | undefined {
 /* Moves a range as an interval moves. */
 function slide({ from, to }: TextRange, replacements: readonly Replacement[]): TextRange {
     for (const each of replacements) {
-        const [{ at, inserted }, end] = [each, each.at + each.to - each.from];
+        const { at, inserted } = each;
+        const end = each.at + each.to - each.from;
         const growth = at + inserted.length - end;
         to = to <= at ? to : to > end ? to + growth : at;
         from = Math.min(to, from >= end ? from + growth : from >= at ? at + inserted.length : from);
@@ -109,7 +110,8 @@ export class Places {
     #save(): void {
         const point = this.#unsaved.size > 0 && this.#writable ? this.#point() : undefined;
         for (const id of point === undefined ? [] : this.#unsaved) {
-            const [anchor, stored] = [this.anchors.get(id), asPlace(this.map.get(id))];
+            const anchor = this.anchors.get(id);
+            const stored = asPlace(this.map.get(id));
             if (!this.#unread.has(id)) {
                 this.#unsaved.delete(id);
                 const isStored =

@@ -34,7 +34,8 @@ const sourceOf = (sources: readonly Comments[], thread: string) =>
     sources.findLast((each) => each.thread(thread)) ?? sources[0]!;
 
 function editorRange(state: EditorState, range: TextRange): TextRange | undefined {
-    const [from, to] = [toEditorPosition(state, range.from), toEditorPosition(state, range.to)];
+    const from = toEditorPosition(state, range.from);
+    const to = toEditorPosition(state, range.to);
     return from === undefined || to === undefined ? undefined : { from, to };
 }
 
@@ -51,7 +52,8 @@ function decorationsOf(state: EditorState, comments: Comments, thread: string): 
             style: `background-color: ${colorOf(comments, 0.3)}`,
         };
         state.doc.nodesBetween(range.from, range.to, (node, position) => {
-            const [from, to] = [Math.max(range.from, position + 1), Math.min(range.to, position + node.nodeSize - 1)];
+            const from = Math.max(range.from, position + 1);
+            const to = Math.min(range.to, position + node.nodeSize - 1);
             if (node.inlineContent && from < to) {
                 decorations.push(Decoration.inline(from, to, attributes, { thread }));
             } else if (node.type.name === "image") {
@@ -171,7 +173,10 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
             handleDOMEvents: guard.handlers,
         },
         view(view: EditorView) {
-            let [open, scheduled, selected, hidesInternal] = [true, false, "", false];
+            let open = true;
+            let scheduled = false;
+            let selected = "";
+            let hidesInternal = false;
             const refresh = () => {
                 scheduled = false;
                 // The editor is behind the text while an input method has a draft. Its next update repeats this.
@@ -253,7 +258,8 @@ export function addComment(body: string, options?: AddOptions): Command {
     return (state, dispatch) => {
         const sources = key.getState(state)?.sources;
         const comments = options?.internal ? sources?.find(({ internal }) => internal) : sources?.[0];
-        const [from, to] = [toTextPosition(state, state.selection.from), toTextPosition(state, state.selection.to)];
+        const from = toTextPosition(state, state.selection.from);
+        const to = toTextPosition(state, state.selection.to);
         if (!comments?.canComment || from === undefined || to === undefined) {
             return false;
         }

@@ -39,7 +39,8 @@ function stepsOf({ sequenceNumber: point, changes }: StoredEdit, url: string): S
                 passed = 0;
             }
             const insertion = insertionOf(after ?? before);
-            const [retained, deletion] = [{ retain: position - passed }, { delete: insertion.insert.length }];
+            const retained = { retain: position - passed };
+            const deletion = { delete: insertion.insert.length };
             steps.at(-1)!.forward.push(retained, kind === "insert" ? insertion : deletion);
             steps.at(-1)!.backward.push(retained, kind === "insert" ? deletion : insertion);
             passed = position + (kind === "insert" ? deletion.delete : 0);

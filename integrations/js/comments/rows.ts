@@ -107,7 +107,8 @@ export class Rows {
         const isFound = () => this.#byId.get(id)?.some((node) => topOf(node) === root) === true;
         if (root !== this.#indexed) {
             this.#watched.forEach((unwatch) => unwatch());
-            [this.#indexed, this.#watched] = [root, new Map()];
+            this.#indexed = root;
+            this.#watched = new Map();
             this.#byId.clear();
             this.#changed.clear();
             this.#add(root);

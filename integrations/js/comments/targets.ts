@@ -159,7 +159,8 @@ export class Targets {
 
     #update(): void {
         for (const id of this.#stale) {
-            const [stored, known] = [this.store.thread(TARGETS, id), this.#byId.get(id)];
+            const stored = this.store.thread(TARGETS, id);
+            const known = this.#byId.get(id);
             if (known) {
                 this.#byId.delete(id);
                 this.#byOwner.get(ownerOf(known.target))!.delete(known);
@@ -197,7 +198,8 @@ export class Targets {
         if (!this.#scheduled) {
             this.#scheduled = true;
             queueMicrotask(() => {
-                [this.#scheduled, this.#rowsChanged] = [false, true];
+                this.#scheduled = false;
+                this.#rowsChanged = true;
                 this.#update();
                 if (this.#reported !== this.#state) {
                     this.#reported = this.#state;

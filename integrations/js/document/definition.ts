@@ -99,7 +99,8 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
             }
 
             async #start(signal: AbortSignal, fail: (error: unknown) => void): Promise<void> {
-                const [name, tenant] = [this.getAttribute("name"), this.getAttribute("tenant") || undefined];
+                const name = this.getAttribute("name");
+                const tenant = this.getAttribute("tenant") || undefined;
                 const store = this.getAttribute("store") || undefined;
                 const isStale = this.#forms.some((form) => this.contains(form));
                 clearCopy(this);

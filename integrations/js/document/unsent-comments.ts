@@ -16,10 +16,8 @@ export function listUnsentComments(container: Container, hasComments: boolean): 
     }
     followed.add(container);
     const work = workOf(container);
-    const [source, device] = [
-        new KeptValues(container, hasComments ? WITHOUT_THREAD : ALL),
-        new KeptValues(container, WITHOUT_THREAD),
-    ];
+    const source = new KeptValues(container, hasComments ? WITHOUT_THREAD : ALL);
+    const device = new KeptValues(container, WITHOUT_THREAD);
     const comments = new Set<Kept>();
     const write = () => {
         device.setShown(comments.size > 0 && !container.disposed);

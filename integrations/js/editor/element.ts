@@ -108,7 +108,8 @@ export class EditorElement extends BaseElement implements EditorProperties {
     }
 
     protected override subscribe(): Unsubscribe | undefined {
-        const [{ container, text: given }, left] = [this, this.#left];
+        const { container, text: given } = this;
+        const left = this.#left;
         this.#read = this.#given;
         this.#left = undefined;
         let text: SharedString | undefined;

@@ -64,7 +64,8 @@ export class Instance {
         readonly source: Source,
         host: Host,
     ) {
-        const [{ element }, { container, text, suggestions }] = [this, source];
+        const { element } = this;
+        const { container, text, suggestions } = source;
         const part = Object.entries(container.initialObjects).find(([, each]) => each === text)?.[0];
         // In pixels. The toolbar stays at the top of the window, and must not cover the caret.
         const clearance = {

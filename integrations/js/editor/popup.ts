@@ -202,7 +202,8 @@ export class Popup {
     /* The input has taken the browser's selection. */
     #markSelection(closed: AbortSignal): void {
         const { view } = this.editor;
-        const [from, to] = [view.domAtPos(view.state.selection.from), view.domAtPos(view.state.selection.to)];
+        const from = view.domAtPos(view.state.selection.from);
+        const to = view.domAtPos(view.state.selection.to);
         const range = new Range();
         range.setStart(from.node, from.offset);
         range.setEnd(to.node, to.offset);

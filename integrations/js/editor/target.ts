@@ -35,7 +35,8 @@ export function followTarget(editor: Editor, scope: Scope, signal: AbortSignal, 
     const follow = ({ transaction, appendedTransactions }: EditorEvents["transaction"]) => {
         for (const { mapping } of [transaction, ...appendedTransactions]) {
             ranges = ranges.map((old) => {
-                const [from, to] = [mapping.map(old.from, 1), mapping.map(old.to, -1)];
+                const from = mapping.map(old.from, 1);
+                const to = mapping.map(old.to, -1);
                 isDeleted ||= old.from < old.to && from >= to;
                 return { from: Math.min(from, to), to: Math.max(from, to) };
             });

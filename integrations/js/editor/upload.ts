@@ -39,7 +39,8 @@ export async function post(address: string, file: File, texts: EditorMessages): 
         mode: isOwn ? "same-origin" : "cors",
         redirect: "manual",
     }).catch(failed);
-    const [reason, location] = [reasonFor(response, texts), response.headers.get("Location")];
+    const reason = reasonFor(response, texts);
+    const location = response.headers.get("Location");
     if (reason !== undefined) {
         throw new Refusal(reason);
     }

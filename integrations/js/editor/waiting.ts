@@ -95,7 +95,8 @@ export class WaitingWords implements WaitingWork {
     }
 
     #hold(): WaitingWork | undefined {
-        const [connection, before] = [this.#connection, this.#before];
+        const connection = this.#connection;
+        const before = this.#before;
         // An input method delays the change, and would show it later.
         if (
             !connection ||

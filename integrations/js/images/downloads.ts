@@ -31,7 +31,8 @@ class Downloads {
     /** Calls `read` when it is the turn of an image, unless the signal is aborted before. */
     add<T>(elements: ReadonlySet<Element>, signal: AbortSignal, read: () => Promise<T>): Promise<T> {
         if (this.#waiting.size + this.#running.size === 0) {
-            [this.#progress, this.#first] = [Date.now(), true];
+            this.#progress = Date.now();
+            this.#first = true;
         }
         if (this.#waiting.size === 0) {
             queueMicrotask(() => this.#advance());
@@ -45,7 +46,8 @@ class Downloads {
                         .then(resolve, reject)
                         .then(() => {
                             this.#running.delete(download);
-                            [this.#progress, this.#first] = [Date.now(), false];
+                            this.#progress = Date.now();
+                            this.#first = false;
                             this.#advance();
                         }),
             };

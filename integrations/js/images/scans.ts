@@ -1,7 +1,11 @@
 // Finds the end of the pixels in a JPEG file that has no marker there. Samsung's phones save panoramas so, and append a video and
 // other data directly. Only counting the Huffman codes tells that from a truncated file.
 
-const [BASELINE, EXTENDED, HUFFMAN_TABLES, START_OF_SCAN, RESTART_INTERVAL] = [0xc0, 0xc1, 0xc4, 0xda, 0xdd];
+const BASELINE = 0xc0;
+const EXTENDED = 0xc1;
+const HUFFMAN_TABLES = 0xc4;
+const START_OF_SCAN = 0xda;
+const RESTART_INTERVAL = 0xdd;
 const MAX_CODE_LENGTH = 16;
 
 /** Reads the codes of a scan. */
@@ -86,7 +90,8 @@ export function endOfOnlyScan(file: Uint8Array, header: readonly number[]): numb
     }
     const components = Array.from({ length: file[scan + 4]! }, (_, i) => {
         // A single component has no units of several blocks.
-        const [sampling, ids] = [file[scan + 4] === 1 ? 0x11 : file[frame + 11 + 3 * i]!, file[scan + 6 + 2 * i]!];
+        const sampling = file[scan + 4] === 1 ? 0x11 : file[frame + 11 + 3 * i]!;
+        const ids = file[scan + 6 + 2 * i]!;
         return {
             across: sampling >> 4,
             down: sampling & 15,
@@ -103,7 +108,8 @@ export function endOfOnlyScan(file: Uint8Array, header: readonly number[]): numb
     ) {
         return undefined;
     }
-    const [codes, interval] = [new Codes(file, endOf(scan)), restart ? word(restart + 4) : 0];
+    const codes = new Codes(file, endOf(scan));
+    const interval = restart ? word(restart + 4) : 0;
     for (let unit = 0; unit < units && !codes.failed; unit++) {
         if (unit > 0 && interval > 0 && unit % interval === 0) {
             codes.skipRestart();

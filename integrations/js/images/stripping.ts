@@ -87,11 +87,16 @@ class Copy {
     }
 }
 
-const [START_OF_IMAGE, END_OF_IMAGE, START_OF_SCAN, APP0, APP1, APP2, APP14] = [
-    0xd8, 0xd9, 0xda, 0xe0, 0xe1, 0xe2, 0xee,
-];
+const START_OF_IMAGE = 0xd8;
+const END_OF_IMAGE = 0xd9;
+const START_OF_SCAN = 0xda;
+const APP0 = 0xe0;
+const APP1 = 0xe1;
+const APP2 = 0xe2;
+const APP14 = 0xee;
 /* Of the segments that browsers need for colours, without thumbnails and whatever else follows. */
-const [JFIF_LENGTH, ADOBE_LENGTH] = [12, 12];
+const JFIF_LENGTH = 12;
+const ADOBE_LENGTH = 12;
 
 const isFrame = (marker: number) => marker < 0xd0 && ![0xc4, 0xc8, 0xcc].includes(marker);
 const isRestart = (marker: number) => marker >= 0xd0 && marker < START_OF_IMAGE;
@@ -109,7 +114,8 @@ function nextMarker(file: Uint8Array, from: number): number {
 
 function copyJpegSegment(copy: Copy, at: number, end: number): void {
     const { file } = copy;
-    const [marker, data] = [file[at + 1]!, at + 4];
+    const marker = file[at + 1]!;
+    const data = at + 4;
     const begins = (code: number, name: string, length = name.length) =>
         marker === code && data + length <= end && textAt(file, data, name.length) === name;
     const write = (content: number[]) => copy.add([0xff, marker, 0, content.length + 2, ...content]);
@@ -215,15 +221,20 @@ const FRAME_CHUNKS = new Set(["ALPH", "VP8 ", "VP8L"]);
 const WEBP_CHUNKS = new Set([...FRAME_CHUNKS, "VP8X", "ICCP", "ANIM", "ANMF", "EXIF"]);
 const FRAME_HEADER_LENGTH = 16;
 /* The offset of the flags of VP8X, and those for EXIF and XMP. */
-const [FLAGS, HAS_EXIF, HAS_XMP] = [20, 8, 4];
+const FLAGS = 20;
+const HAS_EXIF = 8;
+const HAS_XMP = 4;
 
 /* Returns whether it has written EXIF. */
 function copyWebpChunks(copy: Copy, from: number, to: number, kept: ReadonlySet<string>): boolean {
     const { file } = copy;
     let hasExif = false;
     for (let at = from; at < to;) {
-        const [name, size, start] = [textAt(file, at, 4), numberAt(file, at + 4, 4, true), copy.length];
-        const [data, end] = [at + 8, at + 8 + size];
+        const name = textAt(file, at, 4);
+        const size = numberAt(file, at + 4, 4, true);
+        const start = copy.length;
+        const data = at + 8;
+        const end = at + 8 + size;
         copy.require(
             end <= to &&
                 (name !== "ANMF" || size >= FRAME_HEADER_LENGTH) &&
@@ -257,7 +268,9 @@ function copyWebp(copy: Copy): void {
     }
 }
 
-const [GIF_IMAGE, GIF_EXTENSION, GIF_END] = [0x2c, 0x21, 0x3b];
+const GIF_IMAGE = 0x2c;
+const GIF_EXTENSION = 0x21;
+const GIF_END = 0x3b;
 /* The control of a frame, the number of repetitions, and a colour profile. */
 const GIF_EXTENSIONS = ["\xf9", "\xff\vNETSCAPE2.0", "\xff\vANIMEXTS1.0", "\xff\vICCRGBG1012"];
 
@@ -275,7 +288,8 @@ function copyGif(copy: Copy): void {
     copy.keep(0, at);
     // Some programs leave out the end, or write a zero between blocks.
     while (at < file.length && file[at] !== GIF_END) {
-        const [start, kind] = [at, file[at]];
+        const start = at;
+        const kind = file[at];
         copy.require(kind === GIF_IMAGE || kind === GIF_EXTENSION || kind === 0, at);
         at =
             kind === 0

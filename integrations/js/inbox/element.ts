@@ -125,7 +125,9 @@ export class InboxElement extends BaseElement implements InboxProperties {
     }
 
     protected override render(): void {
-        const [texts, { unread, entries }, problem] = [this.#texts, this.#state, this.#problem];
+        const texts = this.#texts;
+        const { unread, entries } = this.#state;
+        const problem = this.#problem;
         const count = unread === 0 ? "" : unread >= MAX_COUNT ? `${MAX_COUNT}+` : String(unread);
         const hadFocus = this.#list.contains(activeElement(this.ownerDocument) ?? null);
         setText(this.#badge, count);
@@ -214,7 +216,8 @@ export class InboxElement extends BaseElement implements InboxProperties {
     #place(): void {
         const { left, right, top, bottom } = this.#bell.getBoundingClientRect();
         const { clientWidth: width } = document.documentElement;
-        const [isAbove, isLeft] = [top > innerHeight / 2, left < width / 2];
+        const isAbove = top > innerHeight / 2;
+        const isLeft = left < width / 2;
         setAttributes(this.#panel, { "data-above": isAbove, "data-left": isLeft });
         this.#panel.style.setProperty("--_x", `${isLeft ? left : width - right}px`);
         this.#panel.style.setProperty("--_y", `${Math.max(0, isAbove ? innerHeight - top : bottom) + GAP}px`);
@@ -231,7 +234,8 @@ export class InboxElement extends BaseElement implements InboxProperties {
     }
 
     #set(state: State, problem: Failure | "notMarked" | undefined): void {
-        [this.#state, this.#problem] = [state, problem];
+        this.#state = state;
+        this.#problem = problem;
         this.update();
     }
 
@@ -242,7 +246,8 @@ export class InboxElement extends BaseElement implements InboxProperties {
     }
 
     async #refresh(): Promise<void> {
-        const [request, withEntries] = [++this.#requests, this.#isOpen];
+        const request = ++this.#requests;
+        const withEntries = this.#isOpen;
         const [result, csrf] = await Promise.all([
             this.#routes.state(this.#marks.documents, withEntries),
             withEntries ? this.#routes.csrf() : {},

@@ -82,7 +82,8 @@ export class Marks {
     }
 
     readonly #changed = (): void => {
-        const [documents, known] = [this.#documents, this.#known];
+        const documents = this.#documents;
+        const known = this.#known;
         this.#note();
         if (this.#documents.some((id) => !documents.includes(id))) {
             this.#owner.refresh();

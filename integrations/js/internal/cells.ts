@@ -51,7 +51,8 @@ function pathFor(key: string, previous: Path, next: Path): Path {
     let path: Path = [];
     let neighbours = [previous, next];
     for (let level = 0; 2 * level < ids.length; level++) {
-        const [row, column] = [ids[2 * level]!, ids[2 * level + 1]!];
+        const row = ids[2 * level]!;
+        const column = ids[2 * level + 1]!;
         const toCell = (each: Path) => each.slice(0, (cellDepths(each)[level] ?? -1) + 1);
         const inTable = neighbours.map(toCell).filter(({ length }) => length > 0);
         const inRow = neighbours.filter((each) => toCell(each).at(-2)?.id === row);
@@ -102,7 +103,8 @@ function divided(block: Block, previous: Path, next: Path, following: Block | un
     const parts = [marker ? { ...block, content: [] as Span[], length: 1, placedBy } : start(previous)];
     for (const [i, span] of content.entries()) {
         const part = parts.at(-1)!;
-        const [key, present] = [storedKey(span), keyOf(part.containers)];
+        const key = storedKey(span);
+        const present = keyOf(part.containers);
         // Writers leave out the marker before an inline image that is shown as a block.
         const isInside =
             part.marker !== undefined ||
@@ -128,7 +130,8 @@ function divided(block: Block, previous: Path, next: Path, following: Block | un
 /** Returns the result of `readBlocks` with the content of blocks that lack a delimiter in its own cells. */
 export function inOwnCells(blocks: readonly Block[]): Block[] {
     const result: Block[] = [];
-    let [next, isMerged] = [0, false];
+    let next = 0;
+    let isMerged = false;
     for (const [i, block] of blocks.entries()) {
         isMerged = block.marker ? block.marker.$merged !== undefined : isMerged;
         if (!isMerged && (dependsOnNeighbours(block) || (!block.marker && result.at(-1)?.placedBy))) {

@@ -183,13 +183,12 @@ interface Sent {
 function follow({ anchor, head }: TextSelection, edits: readonly Edit[]): TextSelection | undefined {
     const end = (position: number, other: number) => {
         const character = position > other ? position - 1 : position;
-        const [before, after] = [
-            transformPosition(character, edits, true),
-            transformPosition(character + 1, edits, false),
-        ];
+        const before = transformPosition(character, edits, true);
+        const after = transformPosition(character + 1, edits, false);
         return after <= before ? undefined : position > other ? after : before;
     };
-    const [newAnchor, newHead] = [end(anchor, head), end(head, anchor)];
+    const newAnchor = end(anchor, head);
+    const newHead = end(head, anchor);
     return newAnchor === undefined || newHead === undefined ? undefined : { anchor: newAnchor, head: newHead };
 }
 

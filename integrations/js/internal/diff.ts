@@ -76,7 +76,9 @@ export function commonWords(
     };
     /* Keeps equal tokens at both ends, and visits those between them. */
     const trim = (old: readonly Token[], next: readonly Token[], rest?: Visit) => {
-        let [start, i, j] = [0, old.length, next.length];
+        let start = 0;
+        let i = old.length;
+        let j = next.length;
         for (; start < i && start < j && old[start]!.key === next[start]!.key; start++) {
             keep(old[start]!, next[start]!);
         }
@@ -93,11 +95,13 @@ export function commonWords(
         (allOld, allNext) =>
             trim(allOld, allNext, (old, next) => {
                 const pairs = level < MAX_LEVELS ? anchors(old, next) : [];
-                let [i, j] = [0, 0];
+                let i = 0;
+                let j = 0;
                 for (const [iEnd, jEnd] of pairs) {
                     align(rest, level + 1)(old.slice(i, iEnd), next.slice(j, jEnd));
                     keep(old[iEnd]!, next[jEnd]!);
-                    [i, j] = [iEnd + 1, jEnd + 1];
+                    i = iEnd + 1;
+                    j = jEnd + 1;
                 }
                 (pairs.length > 0 ? align(rest, level + 1) : rest)(old.slice(i), next.slice(j));
             });

@@ -47,7 +47,8 @@ export function touches(edits: readonly Edit[], from: number, to: number): boole
  */
 export function transformEdits(edits: readonly Edit[], others: readonly Edit[], wins: boolean): Edit[] {
     const result: Edit[] = [];
-    let [next, used] = [0, 0];
+    let next = 0;
+    let used = 0;
     const passInsertions = () => {
         for (let other = others[next]; other && consumed(other) === used; other = others[++next]) {
             used = 0;

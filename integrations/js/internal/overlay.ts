@@ -45,7 +45,8 @@ export function overlay(note: HTMLElement, control: Element): (() => void) | und
     // The note has no offsets, so it moves with the content around it. Only its distance from the control must be measured.
     const place = () => {
         note.style.translate = "";
-        const [from, to] = [note.getBoundingClientRect(), boxOf(control)];
+        const from = note.getBoundingClientRect();
+        const to = boxOf(control);
         note.style.translate = `${Math.max(to.left, to.right - from.width - 6) - from.left}px ${to.top - from.height * 0.6 - from.top}px`;
     };
     const observer = new view.ResizeObserver(place);

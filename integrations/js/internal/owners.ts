@@ -25,7 +25,8 @@ function hasRootLike(tree: SharedTree, node: object): boolean {
  * that were added to an existing document have the same.
  */
 export function partOf(initialObjects: object, value: object): string | undefined {
-    const [parts, isNode] = [initialObjects as Record<string, Structure>, isTreeNode(value)];
+    const parts = initialObjects as Record<string, Structure>;
+    const isNode = isTreeNode(value);
     const id = isNode ? placeOf(value).tree : structureOf(value).id;
     const names = Object.keys(parts).filter(
         (name) => id !== undefined && structureOf(parts[name]!).id === id && "viewWith" in parts[name]! === isNode,

@@ -17,7 +17,8 @@ function onlyEdit(edits: readonly Edit[]): [number, Edit?] {
 
 /** Returns one change for an insertion within a line, and for a change that continues it or deletes a part of its end. */
 export function joinTyping(earlier: readonly Edit[], later: readonly Edit[]): Edit[] | undefined {
-    const [[start, typed], [position, next]] = [onlyEdit(earlier), onlyEdit(later)];
+    const [start, typed] = onlyEdit(earlier);
+    const [position, next] = onlyEdit(later);
     if (!typed || !next || !("insert" in typed) || "retain" in next) {
         return undefined;
     }

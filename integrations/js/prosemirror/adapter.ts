@@ -7,7 +7,8 @@ import { toEditorPosition, toTextPosition } from "./index.js";
 function firstBlock(view: EditorView, test: (box: DOMRect) => boolean): number {
     const starts = [0];
     view.state.doc.forEach((node, position) => starts.push(position + node.nodeSize));
-    let [low, high] = [0, starts.length - 1];
+    let low = 0;
+    let high = starts.length - 1;
     while (low < high) {
         const middle = (low + high) >>> 1;
         // A hidden block has no box, so the next one answers for it.
@@ -48,7 +49,8 @@ export function registerAdapter(
                 range.selectNode(picture);
                 return range;
             }
-            const [start, end] = [view.domAtPos(from, 1), view.domAtPos(to, -1)];
+            const start = view.domAtPos(from, 1);
+            const end = view.domAtPos(to, -1);
             range.setStart(start.node, start.offset);
             range.setEnd(end.node, end.offset);
             return range;

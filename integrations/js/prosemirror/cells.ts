@@ -90,7 +90,8 @@ export class KeptCells {
             return [];
         }
         const last = offset + block.length - (block.closed ? 1 : 0);
-        const [from, to] = [transformPosition(end, edits, true), transformPosition(last, edits, false)];
+        const from = transformPosition(end, edits, true);
+        const to = transformPosition(last, edits, false);
         const hasLostEnd =
             block.closed && transformPosition(last + 1, edits, false) === transformPosition(last, edits, true);
         return from < to && (cell !== "" || (block.closed && !hasLostEnd))

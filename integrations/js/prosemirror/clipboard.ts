@@ -104,10 +104,8 @@ function withoutStruck(doc: Node, selection: Selection, { units, tagged }: Excer
         }
     }
     // Mapping would empty a text selection whose end is no longer in a block.
-    const [from, to] = [
-        tr.doc.resolve(tr.mapping.map(selection.from, -1)),
-        tr.doc.resolve(tr.mapping.map(selection.to, -1)),
-    ];
+    const from = tr.doc.resolve(tr.mapping.map(selection.from, -1));
+    const to = tr.doc.resolve(tr.mapping.map(selection.to, -1));
     return (
         selection instanceof TextSelection && !(from.parent.inlineContent && to.parent.inlineContent)
             ? TextSelection.between(from, to)

@@ -414,7 +414,8 @@ export class Connection {
                 mirror.toText(mapped) === offset
                     ? mapped
                     : mirror.toEditor(offset);
-            const [newAnchor, newHead] = [nearest(mapping.map(anchor), ends[0]!), nearest(mapping.map(head), ends[1]!)];
+            const newAnchor = nearest(mapping.map(anchor), ends[0]!);
+            const newHead = nearest(mapping.map(head), ends[1]!);
             if (newAnchor !== mapping.map(anchor) || newHead !== mapping.map(head)) {
                 tr.setSelection(TextSelection.between(tr.doc.resolve(newAnchor), tr.doc.resolve(newHead), -1));
             }

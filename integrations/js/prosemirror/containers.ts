@@ -162,14 +162,16 @@ export function mergedCells(
         ? before.filter(({ kind }) => kind === "start" || kind === "whole")
         : []) {
         const depth = line.path.findLastIndex(({ node }) => isCell(node.type));
-        const [old, table] = [line.path[depth - 2], kept?.path[depth - 2]];
+        const old = line.path[depth - 2];
+        const table = kept?.path[depth - 2];
         if (match) {
             kept = line.stored!.leaf.block?.marker ? match.line : kept;
         } else if (old && table && !merged.has(kept!) && shape(old) === shape(table)) {
             const { x, y } = slotOf(old, line.path[depth]!);
             for (const [cell, { table: parent, row }] of tall) {
                 const slot = parent === table && !kept!.path.includes(cell) ? slotOf(table, cell) : undefined;
-                const [rowId, column] = [entries.get(row)?.id, entries.get(cell)?.id];
+                const rowId = entries.get(row)?.id;
+                const column = entries.get(cell)?.id;
                 if (
                     slot &&
                     rowId &&

@@ -78,7 +78,8 @@ function endOfSuccessor(mirror: Mirror, cell: DeletedCell): number | undefined {
         return undefined;
     }
     const slots = slotsOf(table.node, table.position);
-    const [{ x }, { y }] = [slots.get(inColumn.path[depth]!.position)!, slots.get(inRow.path[depth]!.position)!];
+    const { x } = slots.get(inColumn.path[depth]!.position)!;
+    const { y } = slots.get(inRow.path[depth]!.position)!;
     const found = lines
         .flatMap(({ path }) => path[depth] ?? [])
         .find(({ node, position }) => {

@@ -26,7 +26,8 @@ function assignmentOf(step: Step, before: Node, after: Node): Assignment | undef
     ) {
         return undefined;
     }
-    const [old, node] = [before.nodeAt(step.from), after.nodeAt(step.from)];
+    const old = before.nodeAt(step.from);
+    const node = after.nodeAt(step.from);
     return old &&
         !old.isText &&
         step.to === step.from + old.nodeSize &&

@@ -336,9 +336,11 @@ export class Mirror {
 
     /* Returns for each position of a region where its character is after a change, or -1. */
     #retained({ start, end, leaves }: Revision, at: number, edits: readonly Edit[]): Int32Array {
-        const [before, after] = [positionsOf(this.leaves.slice(start.index, end.index)), positionsOf(leaves)];
+        const before = positionsOf(this.leaves.slice(start.index, end.index));
+        const after = positionsOf(leaves);
         const targets = new Int32Array(end.position - start.position).fill(-1);
-        let [i, j] = [0, 0];
+        let i = 0;
+        let j = 0;
         for (const edit of [{ retain: at - start.offset }, ...edits, { retain: before.length }]) {
             for (let k = 0; "retain" in edit && k < edit.retain && i + k < before.length; k++) {
                 if (before[i + k]! >= 0) {

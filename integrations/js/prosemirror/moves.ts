@@ -75,7 +75,8 @@ export function dropChanceMatches(
         }
         const last = first + end - start - 1;
         // Struck words stay only as a whole.
-        let [from, to] = [first, last];
+        let from = first;
+        let to = last;
         while (from <= last && isStruckAt(from) && isStruckAt(from - 1)) {
             from++;
         }
@@ -148,10 +149,8 @@ export function movedUnits(before: Excerpt, after: readonly Unit[], paste: Paste
     if (source) {
         // The editor has fitted the rest to its new place.
         const found = new Set(moved.values());
-        const [old, rest] = [
-            source.units.filter((unit) => !found.has(unit)),
-            targets.filter((unit) => !moved.has(unit)),
-        ];
+        const old = source.units.filter((unit) => !found.has(unit));
+        const rest = targets.filter((unit) => !moved.has(unit));
         commonUnits(
             old.map(({ key }) => key),
             rest.map(({ key }) => key),

@@ -347,7 +347,8 @@ class Reader {
         const leaves: { -readonly [Name in keyof Leaf]: Leaf[Name] }[] = [];
         const indexes = new Map(this.#blocks.map((block, index) => [block, index]));
         const shownEarlier = new Set<Block>();
-        let [next, isOrdered] = [0, true];
+        let next = 0;
+        let isOrdered = true;
         const hideUntil = (index: number) => {
             for (; next < index; next++) {
                 const block = this.#blocks[next]!;
@@ -366,7 +367,8 @@ class Reader {
             }
         };
         nodes.forEach((child) => {
-            let [end, lastMoved] = [0, -1];
+            let end = 0;
+            let lastMoved = -1;
             forEachLeaf(Fragment.from(child), 0, (node, position, path) => {
                 const shown = this.#shown.get(node);
                 const index = shown ? indexes.get(shown.block)! : 0;

@@ -91,7 +91,8 @@ function passesValidation({ validate }: AttributeSpec, value: JsonValue): boolea
 
 /* Reports a value that is not. */
 function isValid(policy: Policy, type: string, name: string, spec: AttributeSpec, value: JsonValue): boolean {
-    const [check, use] = [STANDARD.get(type)?.[name], URLS.get(name)];
+    const check = STANDARD.get(type)?.[name];
+    const use = URLS.get(name);
     // A default such as the target of a link can be switched off.
     const fits =
         value === null

@@ -32,11 +32,10 @@ class SparseStep extends ReplaceStep {
 
 /** Widens a step to the code blocks at its ends, with the same effect. Tiptap highlights code again only if a step covers its block. */
 export function coveringCode(doc: Node, step: ReplaceStep): ReplaceStep {
-    const [start, end] = [doc.resolve(step.from), doc.resolve(step.to)];
-    const [from, to] = [
-        start.parent.type.spec.code ? start.before() : step.from,
-        end.parent.type.spec.code ? end.after() : step.to,
-    ];
+    const start = doc.resolve(step.from);
+    const end = doc.resolve(step.to);
+    const from = start.parent.type.spec.code ? start.before() : step.from;
+    const to = end.parent.type.spec.code ? end.after() : step.to;
     const after = from < step.from || to > step.to ? step.apply(doc).doc : null;
     return after
         ? new SparseStep(from, to, after.slice(from, to + after.content.size - doc.content.size), step.getMap())
@@ -126,7 +125,8 @@ class Correspondence {
             if (target >= j && target < jEnd) {
                 this.#compare(i, end, j, target);
                 this.#pair(end, target);
-                [i, j] = [end + 1, target + 1];
+                i = end + 1;
+                j = target + 1;
             }
         }
         this.#compare(i, iEnd, j, jEnd);
@@ -149,7 +149,8 @@ class Correspondence {
                 if (end > i || target > j) {
                     gaps.push([i, end, j, target]);
                 }
-                [i, j] = [end + 1, target + 1];
+                i = end + 1;
+                j = target + 1;
             }
         }
         return gaps;
@@ -188,7 +189,8 @@ function limited(gaps: readonly Gap[]): readonly Gap[] {
         .slice(0, MAX_RANGES)
         .sort((one, other) => one - other);
     return firsts.map((k, n) => {
-        const [first, last] = [gaps[k]!, gaps[(firsts[n + 1] ?? gaps.length) - 1]!];
+        const first = gaps[k]!;
+        const last = gaps[(firsts[n + 1] ?? gaps.length) - 1]!;
         return [first[0], last[1], first[2], last[3]];
     });
 }

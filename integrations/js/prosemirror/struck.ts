@@ -68,9 +68,11 @@ function* blocksFromCaret({ mirror, view }: Connection, direction: 1 | -1): Gene
         index === at.index || (!isMoved && blockOf(index)?.marker && sameJson(cells(index), cells(at.index)));
         index += direction
     ) {
-        const [leaf, block] = [mirror.leaves[index]!, blockOf(index)];
+        const leaf = mirror.leaves[index]!;
+        const block = blockOf(index);
         const other = edge + direction * (block?.length ?? 0);
-        const [from, to] = [Math.min(edge, other), Math.max(edge, other)];
+        const from = Math.min(edge, other);
+        const to = Math.max(edge, other);
         yield {
             from,
             to,
@@ -85,7 +87,8 @@ function* blocksFromCaret({ mirror, view }: Connection, direction: 1 | -1): Gene
 function passStruck(connection: Connection, direction: 1 | -1): void {
     const { mirror, view } = connection;
     const caret = mirror.toText(view.state.selection.head);
-    let [reached, target] = [caret, caret];
+    let reached = caret;
+    let target = caret;
     for (const { from, to, content } of blocksFromCaret(connection, direction)) {
         const edge = direction < 0 ? from : to;
         const spans = from <= reached && reached <= to ? read(connection, reached, edge) : [];
@@ -250,7 +253,8 @@ export function isUnwanted(tr: Transaction, state: EditorState, connection: Conn
             if (!(each instanceof AddMarkStep) || !("href" in each.mark.attrs)) {
                 return false;
             }
-            const [from, to] = [mirror.toText(back.map(each.from, 1)), mirror.toText(back.map(each.to, -1))];
+            const from = mirror.toText(back.map(each.from, 1));
+            const to = mirror.toText(back.map(each.to, -1));
             return from < to && (binding.text.contents(from, to) as Span[]).some(isHidden);
         })
     );

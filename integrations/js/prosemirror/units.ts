@@ -156,7 +156,8 @@ export function unitsOf(
 /** Returns the blocks of a region of the mirror's document, which know where they are stored. */
 export function storedLines(mirror: Mirror, { start, end }: Region): Line[] {
     const lines = linesOf(mirror.doc.content.cut(start.position, end.position), start.position);
-    let [offset, next] = [start.offset, 0];
+    let offset = start.offset;
+    let next = 0;
     const leaves = mirror.leaves.slice(start.index, end.index);
     const offsets = storedOffsets(leaves, start.offset);
     for (const leaf of leaves) {
@@ -284,7 +285,8 @@ function forEachGap(
 ): void {
     const gaps: Parameters<typeof visit>[] = [];
     for (let i = 0, j = 0; i <= before.length; i++, j++) {
-        const [iStart, jStart] = [i, j];
+        const iStart = i;
+        const jStart = j;
         while (i < before.length && !before[i]!.match) {
             i++;
         }
@@ -329,7 +331,8 @@ const cellOf = (line: Line | undefined) => line?.path.findLast(({ node }) => isC
  * only one, and then be undone. A new block directly after a table could get before a row that another user appends.
  */
 function keepsMarker(units: readonly Unit[], first: number, second: number): boolean {
-    const [one, other] = [units[first]!.line, units[second]!.line];
+    const one = units[first]!.line;
+    const other = units[second]!.line;
     return (
         (cellOf(one) ?? cellOf(units[first - 1]?.line)) !== undefined &&
         one.path.at(-1) === other.path.at(-1) &&
@@ -351,7 +354,9 @@ function isFullyShown({ node, stored }: Line): boolean {
 
 /** Returns whether some new units are a line directly below a table, which for the same reason takes the marker of the next block. */
 function takesMarker(units: readonly Unit[], from: number, to: number, suggesting: boolean): boolean {
-    const [{ kind, line }, next, above] = [units[from]!, units[to], cellOf(units[from - 1]?.line)];
+    const { kind, line } = units[from]!;
+    const next = units[to];
+    const above = cellOf(units[from - 1]?.line);
     // A longer line may have been moved here, and then has the suggestions of its own marker.
     return (
         kind === "start" &&

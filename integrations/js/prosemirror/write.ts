@@ -240,10 +240,8 @@ class Comparison {
     ) {
         const { start } = region;
         this.#vocabulary = mirror.vocabulary;
-        const [oldLines, newLines] = [
-            storedLines(mirror, region),
-            linesOf(doc.content.cut(start.position, end), start.position),
-        ];
+        const oldLines = storedLines(mirror, region);
+        const newLines = linesOf(doc.content.cut(start.position, end), start.position);
         const untouched = untouchedLines(oldLines, newLines, steps);
         const before = { lines: oldLines, units: unitsOf(mirror.vocabulary, oldLines, untouched, deletedRange(steps)) };
         const after = { lines: newLines, units: unitsOf(mirror.vocabulary, newLines, untouched) };
@@ -274,7 +272,9 @@ class Comparison {
     /** Returns the edits from the start of the region. */
     edits(strategy: Strategy): Edit[] {
         const edits = new EditList(this.region.start.offset);
-        const [before, repair, isOrdered] = [this.#before, strategy === "repair", this.displaced.length === 0];
+        const before = this.#before;
+        const repair = strategy === "repair";
+        const isOrdered = this.displaced.length === 0;
         let next = 0;
         let previous: Line | undefined;
         /* The last block whose marker was inserted. Nobody can delete that without knowing its content. */
@@ -463,7 +463,10 @@ export function write(
 ): { edits: Edit[]; revision: Revision; exact: boolean; moves: boolean } {
     const old = mirror.doc;
     const common = Math.min(old.childCount, doc.childCount);
-    let [first, from, last, to] = [0, 0, 0, old.content.size];
+    let first = 0;
+    let from = 0;
+    let last = 0;
+    let to = old.content.size;
     while (first < common && old.child(first) === doc.child(first)) {
         from += old.child(first++).nodeSize;
     }

@@ -301,7 +301,8 @@ class Connection implements Collaboration {
         }
         // This writes what the user has just typed, and then catches up.
         const range = this.quill.getSelection();
-        const [view, missing] = [this.#view, this.#missing];
+        const view = this.#view;
+        const missing = this.#missing;
         if (missing.ops.length === 0) {
             return;
         }
@@ -378,7 +379,9 @@ class Connection implements Collaboration {
 
 /** Returns a function that maps ascending positions of characters through edits, and deleted ones to undefined. */
 function newPositions(edits: readonly Op[]): (at: number) => number | undefined {
-    let [next, before, after] = [0, 0, 0];
+    let next = 0;
+    let before = 0;
+    let after = 0;
     return (at) => {
         for (let edit = edits[next]; edit; edit = edits[++next]) {
             const length = edit.delete ?? (edit.retain as number | undefined) ?? 0;

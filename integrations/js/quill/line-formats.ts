@@ -35,7 +35,8 @@ function nestingOf(containers: readonly Enclosure[]): Nesting {
     const outer = containers.slice(0, start);
     const levels: [Enclosure, Enclosure, ...Enclosure[]][] = [];
     for (let i = start; i < containers.length; i++) {
-        const [container, next] = [containers[i]!, containers[i + 1]];
+        const container = containers[i]!;
+        const next = containers[i + 1];
         if (LISTS.has(container.type) && next && ITEMS.has(next.type)) {
             levels.push([container, next]);
             i++;

@@ -140,7 +140,8 @@ export function insertUnits(delta: Delta, units: readonly Unit[]): Delta {
 
 /** Appends to a delta what turns some lines into others. It keeps units with the same `at`, and equal ones next to them. */
 export function appendDifference(delta: Delta, before: readonly Unit[], after: readonly Unit[]): Delta {
-    let [i, j] = [0, 0];
+    let i = 0;
+    let j = 0;
     let unchanged = 0;
     const flush = () => {
         delta.retain(unchanged);
@@ -148,7 +149,8 @@ export function appendDifference(delta: Delta, before: readonly Unit[], after: r
         return delta;
     };
     const keep = () => {
-        const [{ formats: old }, { formats }] = [before[i++]!, after[j++]!];
+        const { formats: old } = before[i++]!;
+        const { formats } = after[j++]!;
         const names = differing(old, formats);
         if (names.length === 0) {
             unchanged++;
@@ -168,7 +170,8 @@ export function appendDifference(delta: Delta, before: readonly Unit[], after: r
         if (i < beforeEnd - common || j < afterEnd - common) {
             insertUnits(flush(), after.slice(j, afterEnd - common)).delete(beforeEnd - common - i);
         }
-        [i, j] = [beforeEnd - common, afterEnd - common];
+        i = beforeEnd - common;
+        j = afterEnd - common;
         while (i < beforeEnd) {
             keep();
         }
@@ -236,7 +239,8 @@ export class View {
 
     /** Returns the blocks from the one with the unit before `from` to the one with the unit after `to`. */
     around(from: number, to: number, length: (block: Block) => number): Section {
-        let [head, last] = [0, 0];
+        let head = 0;
+        let last = 0;
         for (
             let start = length(this.blocks[0]!);
             last < this.blocks.length - 1 && start <= to;

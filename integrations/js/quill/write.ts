@@ -88,7 +88,8 @@ function withCommonUnits(before: readonly StoredUnit[], after: readonly Changed[
     const result = [...after];
     const keyOf = ({ value }: Unit) => (typeof value === "string" ? value : JSON.stringify(value));
     for (let i = 0, j = 0; j < after.length; i++, j++) {
-        const [iStart, jStart] = [i, j];
+        const iStart = i;
+        const jStart = j;
         while (j < after.length && !after[j]!.old) {
             j++;
         }
@@ -114,7 +115,8 @@ function withValidText(units: readonly Changed[], { policy }: Registry): Changed
         typeof unit?.value === "string" && pattern.test(unit.value);
     const valid: Changed[] = [];
     for (let i = 0; i < units.length; i++) {
-        const [unit, next] = [units[i]!, units[i + 1]];
+        const unit = units[i]!;
+        const next = units[i + 1];
         if (next && matches(unit, /[\uD800-\uDBFF]/) && matches(next, /[\uDC00-\uDFFF]/)) {
             const kept = unit.old && next.old?.at === unit.old.at! + 1;
             valid.push(
@@ -198,7 +200,8 @@ function isCode(line: Line | undefined): line is Line {
 
 /* Adjacent lines of code are one block, unless they were in two, or are in different containers. */
 function continuesCode(previous: Line, line: Line): boolean {
-    const [{ old, block }, next] = [previous.end, line.end.block];
+    const { old, block } = previous.end;
+    const next = line.end.block;
     return (
         !(old && !old.stored && block.type === "codeBlock" && next.type === "codeBlock" && next !== block) &&
         sameJson(continued(block.containers), continued(next.containers))
@@ -297,7 +300,8 @@ export function editsOf(
     const lastKept = new Map(
         lines.flatMap(({ content }) => content).flatMap(({ old }) => (old ? [[old.block, old]] : [])),
     );
-    const [begun, ended] = [new Set<Block>(), new Set<Block>()];
+    const begun = new Set<Block>();
+    const ended = new Set<Block>();
     const keepsBlocks =
         lines.length === blocks.length &&
         lines.every(

@@ -7,7 +7,8 @@ import type { Attempt, Listing, StoredWork } from "./stored.js";
 import { ENDED_PAGES, page, pageChanged, trackedWork, type DocumentWork } from "./work.js";
 
 /* While there is such work, the store is read again after these growing delays, because another tab may have sent it. */
-const [CHECK_MILLIS, MAX_CHECK_MILLIS] = [1_000, 60_000];
+const CHECK_MILLIS = 1_000;
+const MAX_CHECK_MILLIS = 60_000;
 /* A page that is reloaded takes its work back within this time. */
 const RELOAD_MILLIS = 2_000;
 export const SENDING_LIMIT_MILLIS = 30_000;
@@ -53,7 +54,8 @@ export class Backlog {
 
     private constructor(work: StoredWork) {
         const { client, prefix } = (this.#work = work);
-        const [clearings, endings] = [new BroadcastChannel(prefix), new BroadcastChannel(ENDED_PAGES)];
+        const clearings = new BroadcastChannel(prefix);
+        const endings = new BroadcastChannel(ENDED_PAGES);
         this.client = client;
         this.tokenProvider = work.tokenProvider;
         page.backlogs.add(this);
@@ -188,7 +190,8 @@ export class Backlog {
                     this.#round = undefined;
                     this.#continue();
                 });
-            [this.#round, this.#next] = [{ control, done }, undefined];
+            this.#round = { control, done };
+            this.#next = undefined;
         } else if (this.#listing.size > this.#hidden.size) {
             this.#timer = setTimeout(() => this.#request(false), this.#delay);
             this.#delay = Math.min(2 * this.#delay, MAX_CHECK_MILLIS);

@@ -10,7 +10,8 @@ const UNUSED_MILLIS = 1_000;
 /** How long it waits for its first component. React does not report that it has abandoned a suspended render. */
 const UNMOUNTED_MILLIS = 30_000;
 /** The delay before an opening is repeated begins with the first of these, and doubles up to the second. */
-const [RETRY_MILLIS, MAX_RETRY_MILLIS] = [1_000, 16_000];
+const RETRY_MILLIS = 1_000;
+const MAX_RETRY_MILLIS = 16_000;
 const UNAUTHORIZED = 401;
 
 export interface Opener<T> {

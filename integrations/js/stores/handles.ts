@@ -52,7 +52,8 @@ export function blobUrlStore(document: Container, handle: Handle, type = "applic
             return () => {
                 if (listeners.delete(own) && listeners.size === 0) {
                     stop?.();
-                    [stop, result] = [undefined, {}];
+                    stop = undefined;
+                    result = {};
                 }
             };
         },

@@ -22,7 +22,8 @@ const isMap = (node: TreeNode) =>
 export function valuesAlong(root: unknown, { path, identifiers = [] }: EditPlace): unknown[] {
     const values = [root];
     for (const [depth, key] of path.entries()) {
-        const [parent, identifier] = [values[depth], identifiers[depth]];
+        const parent = values[depth];
+        const identifier = identifiers[depth];
         const has = (node: unknown) => isNode(node) && Object.values(node).includes(identifier);
         const child: unknown = !isNode(parent)
             ? undefined

@@ -74,7 +74,9 @@ function find<S extends ContainerSchema>({ document, edits }: Pick<ReturnedWork<
         part,
         structure: object.structure ?? object,
     }));
-    const [parts, nodes, words] = [new Set<string>(), new Set<TreeNode>(), [] as string[]];
+    const parts = new Set<string>();
+    const nodes = new Set<TreeNode>();
+    const words = [] as string[];
     const search = (value: unknown, part: string, owner: TreeNode | undefined): void => {
         if (isHandle(value)) {
             if (byPath.has(value.url)) {

@@ -23,7 +23,9 @@ export interface Attempt {
     readonly typed?: readonly Kept[];
 }
 
-const [FORBIDDEN, NOT_FOUND, GONE] = [403, 404, 410];
+const FORBIDDEN = 403;
+const NOT_FOUND = 404;
+const GONE = 410;
 const CONCURRENT_DOCUMENTS = 4;
 const OPENERS = { text: "openText", tables: "openTables", list: "openList" } as const;
 

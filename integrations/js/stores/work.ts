@@ -255,7 +255,8 @@ export class DocumentWork implements Author {
 
     #track(): Unsubscribe {
         const { container, link, changed } = this;
-        const [session, later] = [link as Session<unknown>, () => queueMicrotask(changed)];
+        const session = link as Session<unknown>;
+        const later = () => queueMicrotask(changed);
         takeOver(link);
         Object.assign(storeHealthOf(link) ?? {}, { changed });
         tracked.add(this);

@@ -26,9 +26,12 @@ function markersAround(text: CollaborativeText, from: number, to: number): Attri
         (text.contents(start, end) as Span[]).filter(isBlockMarker).map(({ attributes }) => attributes!);
     const isOutside = (marker: Attributes) => cellsOf(marker).length === 0;
     for (let size = WINDOW; ; size *= 2) {
-        const [start, end] = [Math.max(0, from - size), Math.min(text.length, to + size)];
-        const [before, after] = [markers(start, from), markers(to, end)];
-        const [first, last] = [before.findLastIndex(isOutside), after.findIndex(isOutside)];
+        const start = Math.max(0, from - size);
+        const end = Math.min(text.length, to + size);
+        const before = markers(start, from);
+        const after = markers(to, end);
+        const first = before.findLastIndex(isOutside);
+        const last = after.findIndex(isOutside);
         if ((first >= 0 || start === 0) && (last >= 0 || end === text.length)) {
             return [...before.slice(first + 1), ...markers(from, to), ...(last < 0 ? after : after.slice(0, last))];
         }

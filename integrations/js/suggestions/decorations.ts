@@ -136,7 +136,8 @@ export function decorationsOf(
                 ...(state.doc.resolve(end).parent.inlineContent ? marks.map((mark) => pilcrow(end, mark)) : []),
             );
         } else {
-            const [first, last] = [at(start), at(start + part.length)];
+            const first = at(start);
+            const last = at(start + part.length);
             let image: number | undefined;
             if (part === MARKER && first < last) {
                 // An inline image may be shown as a block.

@@ -104,14 +104,17 @@ class Replacement {
         private readonly to: number,
         private readonly inserted: readonly Span[],
     ) {
-        [this.#previous, this.#next] = [read(text, from - 1, from)[0], read(text, to, to + 1)[0]];
+        this.#previous = read(text, from - 1, from)[0];
+        this.#next = read(text, to, to + 1)[0];
         this.#isBetweenBlocks = isBlockMarker(inserted[0]) && (this.#previous?.insert ?? BLOCK_END) === BLOCK_END;
     }
 
     /** Returns a character of the suggested insertion that it is in. */
     host(moved: boolean, recomposes: boolean): Span | undefined {
-        const [previous, next] = [this.#previous, this.#next];
-        const [before, after] = [insertionOf(previous), insertionOf(next)];
+        const previous = this.#previous;
+        const next = this.#next;
+        const before = insertionOf(previous);
+        const after = insertionOf(next);
         if (this.#isBetweenBlocks) {
             // In a table, the row and the column decide.
             return !moved && before && before.id === after?.id && cellsOf(this.inserted[0]!.attributes).length === 0
@@ -257,7 +260,8 @@ export function direct(
     const crossings = moved ? undefined : crossingsOf(text, edits);
     const added = new Map<Edit, { existence: Attributes; formats: Attributes }>();
     const kept: Kept[] = [];
-    let [from, to] = [0, 0];
+    let from = 0;
+    let to = 0;
     let inserted: Span[] = [];
     for (const edit of [...edits, { retain: 0 }]) {
         if ("insert" in edit) {

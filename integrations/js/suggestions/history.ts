@@ -65,10 +65,12 @@ class Reader {
     }
 
     take(length = this.rest): Reversal {
-        const [edit, from] = [this.next, this.#used];
+        const edit = this.next;
+        const from = this.#used;
         this.#used += length;
         if (this.rest === 0) {
-            [this.#index, this.#used] = [this.#index + 1, 0];
+            this.#index = this.#index + 1;
+            this.#used = 0;
         }
         if (from === 0 && length === sizeOf(edit)) {
             return edit;
@@ -106,7 +108,9 @@ function append(edits: Reversal[], edit: Reversal): void {
 
 /** Returns edits with the effect of some and then of others. */
 function compose(first: readonly Reversal[], second: readonly Reversal[]): Reversal[] {
-    const [result, one, other] = [[] as Reversal[], new Reader(first), new Reader(second)];
+    const result = [] as Reversal[];
+    const one = new Reader(first);
+    const other = new Reader(second);
     while (!one.done || !other.done) {
         if ("insert" in other.next) {
             append(result, other.take());
@@ -114,14 +118,16 @@ function compose(first: readonly Reversal[], second: readonly Reversal[]): Rever
             append(result, one.take());
         } else {
             const length = Math.min(one.rest, other.rest);
-            const [earlier, later] = [one.take(length), other.take(length)];
+            const earlier = one.take(length);
+            const later = other.take(length);
             if ("retain" in later && "insert" in earlier) {
                 append(result, {
                     insert: earlier.insert,
                     attributes: withChanges(earlier.attributes ?? {}, later.attributes ?? {}),
                 });
             } else if ("retain" in later && "retain" in earlier) {
-                const [struck, declined] = [later.struck ?? earlier.struck, later.declined ?? earlier.declined];
+                const struck = later.struck ?? earlier.struck;
+                const declined = later.declined ?? earlier.declined;
                 append(result, {
                     retain: length,
                     attributes: { ...earlier.attributes, ...later.attributes },
@@ -155,7 +161,10 @@ function returningMark(edit: Reversal, inserted: Span): Mark | undefined {
 
 /** Returns edits as they apply after a change that stays, and that change without the tags and characters that these edits withdraw. */
 function after(edits: readonly Reversal[], change: readonly Edit[]): [Reversal[], Edit[]] {
-    const [result, rest, own, other] = [[] as Reversal[], [] as Edit[], new Reader(edits), new Reader(change)];
+    const result = [] as Reversal[];
+    const rest = [] as Edit[];
+    const own = new Reader(edits);
+    const other = new Reader(change);
     const pass = (length?: number) => rest[rest.push(other.take(length)) - 1]!;
     while (!own.done) {
         if ("insert" in other.next && !("lost" in own.next)) {
@@ -168,7 +177,8 @@ function after(edits: readonly Reversal[], change: readonly Edit[]): [Reversal[]
                 append(result, { retain: sizeOf(pass(mark && coming.indexOf(lost.insert))) });
                 continue;
             }
-            const [span, removal] = [other.take(lost.insert.length) as Span, { [mark.key]: null }];
+            const span = other.take(lost.insert.length) as Span;
+            const removal = { [mark.key]: null };
             own.take();
             if (mark.kind === "insertion") {
                 append(result, { delete: span.insert.length, inserted: span });
@@ -180,7 +190,8 @@ function after(edits: readonly Reversal[], change: readonly Edit[]): [Reversal[]
             append(result, own.take());
         } else {
             const length = Math.min(own.rest, other.rest);
-            const [edit, changed] = [own.take(length), other.done ? other.take(length) : pass(length)];
+            const edit = own.take(length);
+            const changed = other.done ? other.take(length) : pass(length);
             if ("retain" in changed && "retain" in edit && !isPlain(edit as Reversal)) {
                 const kept = Object.entries(edit.attributes ?? {}).filter(
                     ([key]) => !Object.hasOwn(changed.attributes ?? {}, key),

@@ -271,7 +271,9 @@ export class Suggestions {
             throw invalid(`event must be "changed", was ${String(event)}`);
         }
         const read = () => [this.list(), this.suggesting, this.canSuggest, this.canEdit];
-        let [reported, scheduled, open] = [read(), false, true];
+        let reported = read();
+        let scheduled = false;
+        let open = true;
         const check = () => {
             scheduled = false;
             const previous = reported;

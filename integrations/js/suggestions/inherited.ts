@@ -27,7 +27,8 @@ export function formatTags(stored: Attributes | undefined, attributes: Attribute
     if (formats.length === 0) {
         return {};
     }
-    const [shown, base] = [combined(stored!), combined(withChanges(stored!, declined(formats)))];
+    const shown = combined(stored!);
+    const base = combined(withChanges(stored!, declined(formats)));
     const comparable = (all: Attributes, key: string): JsonValue =>
         key === "$in" ? continued(containersOf(all)) : valueOf(all, key);
     return Object.fromEntries(

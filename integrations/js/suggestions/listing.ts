@@ -90,7 +90,8 @@ function addNodes(nodes: SuggestedNode[], { insert, attributes = NO_ATTRIBUTES }
     const entries = Object.entries(shown);
     const marks = Object.fromEntries(entries.filter(([key]) => !key.startsWith("$")));
     for (const [part] of insert.matchAll(/\uFFFC|[^\uFFFC]+/g)) {
-        const [last, type] = [nodes.at(-1), [shown.$block, shown.$embed].find((each) => typeof each === "string")];
+        const last = nodes.at(-1);
+        const type = [shown.$block, shown.$embed].find((each) => typeof each === "string");
         if (part !== MARKER && last?.text && sameJson(last.marks, marks)) {
             nodes[nodes.length - 1] = { ...last, text: last.text + plain(part) };
         } else if (part !== MARKER) {
@@ -123,12 +124,12 @@ function formatsOf(id: string, runs: readonly Listed[]): SuggestedFormat[] {
             continue;
         }
         const { insert, attributes = NO_ATTRIBUTES } = span!;
-        const [old, now] = [
-            combined(withoutTags(withChanges(attributes, declined(own)))),
-            combined(withoutTags(attributes)),
-        ];
+        const old = combined(withoutTags(withChanges(attributes, declined(own))));
+        const now = combined(withoutTags(attributes));
         for (const key of differing(old, now).sort()) {
-            const [before, after, last] = [valueOf(old, key), valueOf(now, key), open.get(key)];
+            const before = valueOf(old, key);
+            const after = valueOf(now, key);
+            const last = open.get(key);
             const continues =
                 blockText === undefined &&
                 last?.end === from &&
@@ -173,7 +174,8 @@ export function suggestionOf(id: string, runs: readonly Listed[], endsBlock: End
             marks.filter(({ mark }) => mark.kind === kind),
             endsBlock,
         );
-    const [insertedNodes, deletedNodes] = [nodesWith("insertion"), nodesWith("deletion")];
+    const insertedNodes = nodesWith("insertion");
+    const deletedNodes = nodesWith("deletion");
     const textOf = (nodes: readonly SuggestedNode[]) => nodes.map(({ text }) => text).join("");
     const keys = marks.flatMap(({ mark: { kind, changed } }) =>
         kind === "format" && wholeKey(changed) === changed ? [changed] : [],

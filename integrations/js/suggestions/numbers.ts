@@ -23,10 +23,8 @@ export function joinedNumbers(runs: Runs, id: string, accepted: readonly string[
     }
     // Struck and suggested words between two digits can be long.
     const near = runs.within(range.from - NUMBER_REACH, range.to + NUMBER_REACH);
-    const [from, to] = [
-        Math.max(0, near[0]!.from - NUMBER_REACH),
-        Math.min(runs.text.length, near.at(-1)!.to + NUMBER_REACH),
-    ];
+    const from = Math.max(0, near[0]!.from - NUMBER_REACH);
+    const to = Math.min(runs.text.length, near.at(-1)!.to + NUMBER_REACH);
     // The stretches of the result that it has inserted or struck, and the empty ones where it deletes digits.
     const changes: { readonly start: number; readonly end: number }[] = [];
     let result = "";

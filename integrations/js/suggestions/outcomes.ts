@@ -61,11 +61,9 @@ export function outcomeOf(comments: Comments, threadId: string): Outcome | undef
     if (typeof deleted !== "string" || typeof inserted !== "string") {
         return undefined;
     }
-    const [words, anchor, around] = [
-        comments.range(threadId),
-        anchors!.get(threadId)!,
-        surroundingsOf(firstOf(thread!)),
-    ];
+    const words = comments.range(threadId);
+    const anchor = anchors!.get(threadId)!;
+    const around = surroundingsOf(firstOf(thread!));
     // Missing words are the result of the decision only if their neighbours are still there.
     const present = words
         ? checksumOf(baseOf(anchors!.text.collaborative().contents(words.from, words.to)))

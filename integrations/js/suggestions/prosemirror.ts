@@ -44,7 +44,8 @@ const hull = (one: TextRange | undefined, from: number, to: number) => ({
 function changedBy(tr: Transaction, earlier: TextRange | undefined): TextRange | undefined {
     let range = earlier;
     for (const [i, map] of tr.mapping.maps.entries()) {
-        const [before, after] = [tr.docs[i]!, tr.docs[i + 1] ?? tr.doc];
+        const before = tr.docs[i]!;
+        const after = tr.docs[i + 1] ?? tr.doc;
         range &&= { from: map.map(range.from, -1), to: map.map(range.to, 1) };
         // A join changes the pilcrows at the end of the block.
         map.forEach(
@@ -155,7 +156,9 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
         },
         props: { decorations: (state) => key.getState(state)?.decorations },
         view(view: EditorView) {
-            let [open, scheduled, selected] = [true, false, "[]"];
+            let open = true;
+            let scheduled = false;
+            let selected = "[]";
             /* The range of the text that has changed. A suggestion can change without a step of the editor. */
             let edited: TextRange | undefined = { from: 0, to: runs.text.length };
             const refresh = () => {

@@ -175,7 +175,9 @@ export class Runs {
 
     /* Typing in a suggestion leaves the order as it is. */
     #isInPlace(entry: Entry): boolean {
-        const [previous, next, start] = [this.#listed[entry.index - 1], this.#listed[entry.index + 1], startOf(entry)];
+        const previous = this.#listed[entry.index - 1];
+        const next = this.#listed[entry.index + 1];
+        const start = startOf(entry);
         return (
             this.#listed[entry.index] === entry &&
             start < (next ? startOf(next) : Infinity) &&

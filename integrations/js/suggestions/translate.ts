@@ -94,7 +94,8 @@ function formatted(stored: Attributes, changes: Attributes, tag: Tag): Attribute
     const result = withChanges(stored, { ...changes, ...(Object.fromEntries(tags) as Attributes) });
     // Parts differ from what they were even if their value is the same again.
     const formats = pendingFormats(result);
-    const [wanted, base] = [combined(result), combined(withChanges(result, declined(formats)))];
+    const wanted = combined(result);
+    const base = combined(withChanges(result, declined(formats)));
     const keys = Object.keys(changes)
         .map(wholeKey)
         .filter((key) => sameJson(wanted[key], base[key]));
@@ -196,7 +197,8 @@ function impliedCells(text: CollaborativeText, edits: readonly Edit[], tag: Tag)
     const implied = new Set<Edit>();
     for (const [marker, { tags, isNew }] of crossingsOf(text, edits)) {
         const { attributes = NO_ATTRIBUTES } = marker as Span;
-        const [{ cell }, end] = [cellsOf(attributes).at(-1)!, edits[edits.indexOf(marker) + 1]];
+        const { cell } = cellsOf(attributes).at(-1)!;
+        const end = edits[edits.indexOf(marker) + 1];
         const isDefault =
             attributes.$block === "paragraph" &&
             Object.keys(attributes).length === 2 &&

@@ -191,7 +191,8 @@ function useHandle<T>(
     handle: MaybeRefOrGetter<Handle | undefined>,
     storeFor: (document: Container, handle: Handle) => Store<T>,
 ): ComputedRef<T | undefined> {
-    const [container, url] = [computed(() => toValue(document)), computed(() => toValue(handle)?.url)];
+    const container = computed(() => toValue(document));
+    const url = computed(() => toValue(handle)?.url);
     return useStore(
         () => (container.value && url.value !== undefined ? ([container.value, url.value] as const) : undefined),
         ([each, path]) => storeFor(each, { type: "__fluid_handle__", url: path }),

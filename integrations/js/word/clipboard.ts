@@ -144,7 +144,8 @@ export function clauseClipboard(schema: Schema): Plugin {
                     !entriesOf(state).some(
                         ({ attrs, struck }) => !struck && attrs[ID] === blocks.firstChild!.attrs[ID],
                     );
-                const [isStart, isEnd] = [$from.parentOffset === 0, $from.pos === $from.end()];
+                const isStart = $from.parentOffset === 0;
+                const isEnd = $from.pos === $from.end();
                 if (!isStart && !(isEnd && isMoved())) {
                     return false;
                 }

@@ -127,7 +127,8 @@ export const insertReference =
 
 /** Inserts the body of a note among the others, and returns its position. */
 export function insertBody(tr: Transaction, id: string, blocks: readonly Node[] = []): number {
-    const [footnotes, endnotes]: [unknown[], unknown[]] = [[], []];
+    const footnotes: unknown[] = [];
+    const endnotes: unknown[] = [];
     tr.doc.descendants(
         ({ type, attrs }) =>
             void (type.name === NOTE && (attrs.endnote === true ? endnotes : footnotes).push(attrs.id)),

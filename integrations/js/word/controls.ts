@@ -30,7 +30,8 @@ export function clausesOf({ state }: Editor): ListedClause[] {
     const seen = new Set<string | undefined>([undefined]);
     return outline.entries.flatMap((entry) => {
         const { node, position, struck } = entry;
-        const [clause, id] = [clauseOf(entry), string(entry.attrs[ID])];
+        const clause = clauseOf(entry);
+        const id = string(entry.attrs[ID]);
         if (!clause || struck || seen.has(id)) {
             return [];
         }

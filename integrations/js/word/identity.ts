@@ -113,7 +113,8 @@ class Repair {
     /** @param deletes whether a note that is gone takes its body along */
     completeNotes(deletes: boolean): void {
         const { tr } = this;
-        const [kept, added] = [this.#kept().map(([entry]) => entry), this.#added()];
+        const kept = this.#kept().map(([entry]) => entry);
+        const added = this.#added();
         const taken = new Set<unknown>(kept.filter(({ type }) => type === NOTE).map(({ attrs }) => attrs.id));
         const missing = new Map<string, Node[]>();
         for (const note of added.filter(({ type }) => type === NOTE)) {

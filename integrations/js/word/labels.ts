@@ -55,7 +55,8 @@ function referenceTo(target: Counted, { form, numeric }: Attrs, context: Counted
     const isShared = (level: number) =>
         context?.clause.list === clause.list &&
         counters.slice(0, level + 1).every((each, i) => each === context.counters[i]);
-    let [label, level] = ["", counters.length - 1];
+    let label = "";
+    let level = counters.length - 1;
     do {
         const [own, text = ""] = skipped[level]
             ? [""]
@@ -91,7 +92,8 @@ export class Labels {
                     const place = body === undefined ? context : undefined;
                     return () => this.reference(item.attrs, place);
                 }
-                const [clause, note] = [clauseOf(item), (body = noteOf(item))];
+                const clause = clauseOf(item);
+                const note = (body = noteOf(item));
                 context = clause ? this.#countClause(clause, string(item.attrs[ID])) : context;
                 if (note !== undefined && !bodies.has(note)) {
                     bodies.add(note);
@@ -130,7 +132,8 @@ export class Labels {
         for (let other = 0; other < LEVELS; other++) {
             const format = formatOf(clause, other);
             if (other < level && counters[other] === undefined) {
-                [counters[other], skipped[other]] = [format.start ?? 1, true];
+                counters[other] = format.start ?? 1;
+                skipped[other] = true;
             } else if (other > level && level < (format.restartAfter ?? other)) {
                 counters[other] = undefined;
             }

@@ -87,7 +87,8 @@ export const BlockAttributes = Extension.create({
                     default: 0,
                     parseHTML: (element) => readIndent(Number(element.dataset.indent)) ?? null,
                     renderHTML(attrs) {
-                        const [own, clause] = [readIndent(attrs.indent) ?? 0, clauseOf({ attrs })];
+                        const own = readIndent(attrs.indent) ?? 0;
+                        const clause = clauseOf({ attrs });
                         const { indent = 0, tight } = clause ? formatOf(clause) : {};
                         return {
                             ...(own > 0 && { "data-indent": own }),

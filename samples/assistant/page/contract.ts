@@ -31,7 +31,8 @@ const container = await client.openExisting(id, schema).catch((error: unknown) =
 });
 const { terms, text } = container.initialObjects;
 const suggestions = new Suggestions({ container, text, counterOffers: true });
-const [onWords, onFields] = [new Comments({ container, text }), new Comments({ container })];
+const onWords = new Comments({ container, text });
+const onFields = new Comments({ container });
 const internalDocument = user.staff ? openInternal(client, container) : undefined;
 const internal = internalDocument?.then((opened) => opened?.comments({ text }));
 

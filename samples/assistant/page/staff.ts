@@ -53,7 +53,8 @@ export async function offerStaffActions(
     // The backend reads what the service has stored.
     const post = <Result>(path: string, fields = {}) =>
         container.synced().then(() => api<Result>(`staff/${path}`, { id, ...fields }));
-    const [prepare, chooser] = [byId<HTMLButtonElement>("prepare"), byId<HTMLInputElement>("file")];
+    const prepare = byId<HTMLButtonElement>("prepare");
+    const chooser = byId<HTMLInputElement>("file");
     const onUpload = (button: HTMLButtonElement, task: (file: File) => Promise<void>) =>
         button.addEventListener("click", () => {
             chooser.value = "";

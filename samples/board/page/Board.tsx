@@ -87,7 +87,8 @@ function move(board: Board, { type, draggableId, destination }: DropResult) {
         type === "column" ? board.columns : destination && Tree.find(board, destination.droppableId, Column)?.cards;
     // Others may have removed something during the drag.
     if (!destination || !node || !target) return;
-    const [source, from] = [Tree.parent(node) as typeof target, Tree.key(node) as number];
+    const source = Tree.parent(node) as typeof target;
+    const from = Tree.key(node) as number;
     if (source === target && from === destination.index) return;
     const gap = destination.index + (source === target && from < destination.index ? 1 : 0);
     target.moveToIndex(Math.min(gap, target.length), from, source);

@@ -11,7 +11,8 @@ const counts = { rowsRead: 0, rowsWritten: 0, messages: 0, alarms: 0, starts: 0 
 export class Document extends service.Document {
     constructor(state, env) {
         const { sql } = state.storage;
-        const [exec, setAlarm] = [sql.exec.bind(sql), state.storage.setAlarm.bind(state.storage)];
+        const exec = sql.exec.bind(sql);
+        const setAlarm = state.storage.setAlarm.bind(state.storage);
         sql.exec = (...query) => {
             const cursor = exec(...query);
             const rows = cursor.toArray();

@@ -25,7 +25,8 @@ function play(room: string, id: string, phase: number): void {
     const move = (): void => {
         // Circles of different sizes through the center, at 80% of the highest speed.
         const radius = 80 + 100 * phase;
-        const [angle, turn] = [(++clock * 8) / radius, 2 * Math.PI * phase];
+        const angle = (++clock * 8) / radius;
+        const turn = 2 * Math.PI * phase;
         const x = Math.round(SIZE / 2 + radius * (Math.cos(angle + turn) - Math.cos(turn)));
         const y = Math.round(SIZE / 2 + radius * (Math.sin(angle + turn) - Math.sin(turn)));
         const entry = { key: id, value: { name: id, value: { id, x, y } }, timestamp: Date.now(), peer: id, clock };
@@ -90,7 +91,9 @@ for (const room of names) {
 await sleep(warmUp * 500);
 
 counts = empty();
-const [start, host, own] = [performance.now(), hostTime(), process.cpuUsage()];
+const start = performance.now();
+const host = hostTime();
+const own = process.cpuUsage();
 await sleep(seconds * 1000);
 const elapsed = (performance.now() - start) / 1000;
 const { user, system } = process.cpuUsage(own);

@@ -26,7 +26,9 @@ export class Field {
 
     update(world: World): void {
         const time = performance.now();
-        [this.#previous, this.#latest, this.#receivedAt] = [this.#latest, world, time];
+        this.#previous = this.#latest;
+        this.#latest = world;
+        this.#receivedAt = time;
         this.#effects = this.#effects.filter((effect) => time - effect.time < EFFECT_MILLIS);
         for (const player of world.players) {
             if (player.shot) this.#effects.push({ at: player.shot, from: player, color: colorOf(player), time });
@@ -107,7 +109,8 @@ export class Field {
         pen.textBaseline = "middle";
         pen.fillStyle = own ? "#fff" : color;
         const margin = pen.measureText(name).width / 2 + 8;
-        const [left, top] = [Math.min(Math.max(x, margin), SIZE - margin), y < 60 ? y + 42 : y - 42];
+        const left = Math.min(Math.max(x, margin), SIZE - margin);
+        const top = y < 60 ? y + 42 : y - 42;
         pen.strokeStyle = "#0c1428";
         pen.lineWidth = 6;
         pen.lineJoin = "round";

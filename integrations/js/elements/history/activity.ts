@@ -52,7 +52,11 @@ export class Activity extends Timeline {
         const to = latest?.sequenceNumber ?? oldest;
         if (!this.#isLoaded || oldest !== this.#oldest) {
             // Erased changes must not stay on the screen.
-            [this.#isLoaded, this.#oldest, this.#from, this.#to, this.#periods] = [false, oldest, to, to, []];
+            this.#isLoaded = false;
+            this.#oldest = oldest;
+            this.#from = to;
+            this.#to = to;
+            this.#periods = [];
             await this.loadEarlier();
             this.#isLoaded = true;
         } else if (to > this.#to) {

@@ -80,9 +80,11 @@ export class Decisions {
         );
         const decisions = new Map<string, Decision>();
         for (const change of ofTexts) {
-            const [before, after] = [attributesOf(change.before), attributesOf(change.after)];
+            const before = attributesOf(change.before);
+            const after = attributesOf(change.after);
             const add = ({ tag, kind }: Mark, outcome: Outcome | undefined) => {
-                const [position, words] = [change.position!, charactersOf(change).join("")];
+                const position = change.position!;
+                const words = charactersOf(change).join("");
                 const decision = decisions.get(tag.id) ?? { insertion: "", deletion: "", format: "", position };
                 // An undo goes through the text backwards.
                 const isBefore =
@@ -127,11 +129,9 @@ export class Decisions {
             names,
             names: { texts },
         } = this;
-        const [inserted, deleted, formatted] = [
-            names.quote(decision.insertion),
-            names.quote(decision.deletion),
-            names.quote(decision.format),
-        ];
+        const inserted = names.quote(decision.insertion);
+        const deleted = names.quote(decision.deletion);
+        const formatted = names.quote(decision.format);
         return inserted && deleted
             ? texts.valueReplacement(deleted, inserted)
             : inserted

@@ -70,7 +70,8 @@ class Place {
         const { parent, origin, kind, value, exists } = this;
         const change = this.change!;
         if (parent !== origin && (exists || origin?.exists)) {
-            const [before, after] = [origin && this.#valueIn("before"), exists ? this.#valueIn("after") : undefined];
+            const before = origin && this.#valueIn("before");
+            const after = exists ? this.#valueIn("after") : undefined;
             return [{ kind: origin && exists ? "move" : "element", change, before, after }];
         }
         if (!exists || kind) {
@@ -136,7 +137,8 @@ export class Differences {
                 continue;
             }
             const keys = [`/${part}`, ...path];
-            const [key, parent] = [keys.pop()!, keys.reduce<Place>((place, each) => place.at(each), this.#root)];
+            const key = keys.pop()!;
+            const parent = keys.reduce<Place>((place, each) => place.at(each), this.#root);
             if (isText(change)) {
                 this.#touch(parent.at(key), change).kind = "text";
             } else if (kind === "other") {

@@ -110,7 +110,8 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             const visible = this.checkVisibility?.() ?? this.offsetWidth > 0;
             if (visible !== this.#visible) {
                 // Saving a version is no edit, so other users may have done that unnoticed.
-                [this.#visible, this.#outdatedSince] = [visible, 0];
+                this.#visible = visible;
+                this.#outdatedSince = 0;
                 // A request that fails at once would resize the element inside the callback of its observer.
                 clearTimeout(this.#timer);
                 this.#timer = setTimeout(resume);
@@ -272,7 +273,9 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
                       explain: (error) => failureOf(error, this.texts),
                   }
                 : undefined;
-        [this.#failure, this.#requests, this.#refreshWaits] = [undefined, Promise.resolve(), false];
+        this.#failure = undefined;
+        this.#requests = Promise.resolve();
+        this.#refreshWaits = false;
         this.#rows.clear();
         this.#comparison = undefined;
         this.#report("");
@@ -354,7 +357,8 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         ) {
             this.#refreshWaits = true;
             void this.#request((timeline) => {
-                [this.#refreshWaits, this.#outdatedSince] = [false, undefined];
+                this.#refreshWaits = false;
+                this.#outdatedSince = undefined;
                 return timeline.refresh();
             });
         }

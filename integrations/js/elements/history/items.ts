@@ -46,7 +46,8 @@ export function itemOf(
     ) {
         return false;
     }
-    const [from, to] = [words(before), words(after)];
+    const from = words(before);
+    const to = words(after);
     return from === to && kind !== "element"
         ? item(texts.valueChanged)
         : item(marked("del", from, names), " ", marked("ins", to, names));

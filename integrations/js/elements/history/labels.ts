@@ -17,7 +17,8 @@ const remembered = new WeakMap<Container, Map<string, Labelled>>();
 
 /* A fieldset that also has other controls is not about the list. */
 function listLabel(list: Element): string {
-    const [table, group] = [list.closest("table"), list.parentElement?.closest("fieldset")];
+    const table = list.closest("table");
+    const group = list.parentElement?.closest("fieldset");
     return (
         labelOf(list) ||
         (table && (labelOf(table) || table.caption?.textContent.trim())) ||

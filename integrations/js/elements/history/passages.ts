@@ -22,7 +22,8 @@ const propertiesOf = (content: unknown) => withoutTags(memberOf(content, "proper
 
 function nodeOf({ before, after = before }: StoredChange): SuggestedNode {
     const all = propertiesOf(after);
-    const [text = "", type] = [memberOf(after, "text") as string | undefined, all.$block ?? all.$embed];
+    const text = (memberOf(after, "text") as string | undefined) ?? "";
+    const type = all.$block ?? all.$embed;
     const members = (pattern: RegExp) =>
         Object.fromEntries(
             Object.entries(all).flatMap(
@@ -46,7 +47,8 @@ function nodeOf({ before, after = before }: StoredChange): SuggestedNode {
 }
 
 function formatsOf(change: StoredChange, names: Names): (Element | string)[] {
-    const [before, after] = [propertiesOf(change.before), propertiesOf(change.after)];
+    const before = propertiesOf(change.before);
+    const after = propertiesOf(change.after);
     const text = nodesInWords([{ ...nodeOf(change), marks: {} }], names.texts).trim();
     const formats = differing(before, after)
         .filter((key) => wholeKey(key) === key)

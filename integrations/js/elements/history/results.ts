@@ -44,7 +44,9 @@ function omittedIn(
     names: Names,
     recalculated: readonly string[] = [],
 ): Omitted {
-    const [kept, lost, inexact] = [new Set<string>(), new Set<string>(), new Set<string>()];
+    const kept = new Set<string>();
+    const lost = new Set<string>();
+    const inexact = new Set<string>();
     let comments = false;
     omissions.forEach(({ key, arguments: [part = "", field, row] }) => {
         const name = names.column(part, field?.split(".") ?? []);

@@ -86,7 +86,9 @@ export class Row {
         const { texts } = names;
         const mayRestore = open && this.host.mayRestore();
         if (open !== this.#open) {
-            [this.#open, this.#limit, this.#confirmation] = [open, open ? PAGE_STEPS : FOLDED_STEPS, undefined];
+            this.#open = open;
+            this.#limit = open ? PAGE_STEPS : FOLDED_STEPS;
+            this.#confirmation = undefined;
             this.#requested = this.#details === "failed" ? undefined : this.#requested;
         }
         if (open) {

@@ -174,7 +174,8 @@ function continues({ first, start, inserted, suggested }: Passage, change: Store
 
 function extend(passage: Passage, change: StoredChange): void {
     const { inserted } = passage;
-    const [characters, offset] = [charactersOf(change), change.position! - passage.start];
+    const characters = charactersOf(change);
+    const offset = change.position! - passage.start;
     if (change.kind === "insert") {
         passage.inserted = inserted.slice(0, offset).concat(characters, inserted.slice(offset));
     } else {
@@ -206,7 +207,9 @@ function shift(passage: Passage, change: StoredChange): void {
 
 function sentenceOf({ first, suggested, inserted, deleted }: Passage, names: Names): string {
     const { texts } = names;
-    const [field, before, after] = [names.field(first), names.quote(deleted.join("")), names.quote(inserted.join(""))];
+    const field = names.field(first);
+    const before = names.quote(deleted.join(""));
+    const after = names.quote(inserted.join(""));
     if (inserted.join("") === deleted.join("")) {
         return "";
     }
@@ -294,7 +297,9 @@ function sentencesOf(change: StoredChange, names: Names): string[] {
     if (same(before, after) || (isEmpty(before) && isEmpty(after))) {
         return [];
     }
-    const [field, from, to] = [names.field(change), names.value(before, part, path), names.value(after, part, path)];
+    const field = names.field(change);
+    const from = names.value(before, part, path);
+    const to = names.value(after, part, path);
     if (to && to !== from) {
         return [from ? texts.changeReplaced(field, from, to) : texts.changeSet(field, to)];
     }

@@ -38,7 +38,8 @@ export class VersionComparison {
     readonly #labels = this.#selects.map((select) => h("label", "", {}, h("span", "muted"), select));
     readonly #note = h("div", "muted", { role: "status" });
     readonly #retry = button("", () => {
-        [this.#requested, this.#failure] = [undefined, undefined];
+        this.#requested = undefined;
+        this.#failure = undefined;
         this.focus();
         this.host.element.update();
     });
@@ -65,7 +66,8 @@ export class VersionComparison {
         this.#selects.forEach((select, i) =>
             select.addEventListener("change", () => {
                 this.#chosen[i] = this.#entries.get(select.value);
-                [this.#requested, this.#differences] = [undefined, undefined];
+                this.#requested = undefined;
+                this.#differences = undefined;
                 host.element.update();
             }),
         );
@@ -90,14 +92,16 @@ export class VersionComparison {
             .sort((one, other) => one - other) as [number, number];
         const request = [from, to, timeline.oldest];
         if (!same(request, this.#requested)) {
-            [this.#requested, this.#failure] = [request, undefined];
+            this.#requested = request;
+            this.#failure = undefined;
             const isWanted = () => this.#requested === request && this.element.isConnected;
             this.#requests = this.#requests
                 .then(() => this.#fetch(from, to, isWanted))
                 .catch((error: unknown) => {
                     const failure = this.host.explain(error);
                     if (isWanted()) {
-                        [this.#failure, this.#differences] = [failure, undefined];
+                        this.#failure = failure;
+                        this.#differences = undefined;
                     }
                 })
                 .then(() => {

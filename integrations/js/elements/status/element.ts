@@ -56,7 +56,8 @@ class Lasting {
     check(condition: boolean): boolean {
         if (!condition) {
             clearTimeout(this.#timer);
-            [this.#timer, this.reached] = [undefined, false];
+            this.#timer = undefined;
+            this.reached = false;
         } else if (!this.reached) {
             this.#timer ??= setTimeout(() => {
                 this.reached = true;

@@ -51,7 +51,8 @@ function question(
     const { target, canRepeat } = item;
     const removes = item.key === "reasonLateRemoval";
     const title = titleOf(target?.value) ?? target?.path.slice(-1).find((key) => typeof key === "string");
-    const [who, name] = [whoHas(item, texts), title === undefined ? texts.noticeSomething : quoted(title, texts)];
+    const who = whoHas(item, texts);
+    const name = title === undefined ? texts.noticeSomething : quoted(title, texts);
     const [fields, rest] = wordsIn(container, work, [item], texts);
     const run = () => item.repeat();
     return {

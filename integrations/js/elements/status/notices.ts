@@ -80,7 +80,8 @@ class Card {
             dismissLabel = texts.noticeDismiss,
         } = this.notice;
         if (!same(words, this.#shownWords)) {
-            [this.#shownWords, this.#state] = [words, "idle"];
+            this.#shownWords = words;
+            this.#state = "idle";
             setChildren(
                 this.#words,
                 words.map(

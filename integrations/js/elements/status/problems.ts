@@ -197,7 +197,8 @@ class Problems {
             }, DEPLOYMENT_MILLIS);
         } else {
             clearTimeout(this.#releaseTimer);
-            [this.#releaseTimer, this.#isReleaseOverdue] = [undefined, false];
+            this.#releaseTimer = undefined;
+            this.#isReleaseOverdue = false;
         }
     }
 

@@ -88,7 +88,9 @@ export class Card {
 
     /** @param group the items of its group, if this card offers to decide on them */
     show(item: Item, drafts: readonly Draft[], context: Context, group: readonly Item[] = []): void {
-        [this.item, this.#drafts, this.#context] = [item, drafts, context];
+        this.item = item;
+        this.#drafts = drafts;
+        this.#context = context;
         const { thread, suggestion, suggestions, comments, decided } = item;
         const { avatarOf } = context;
         const outcome = thread && !suggestion && isOfSuggestion(item.key) ? outcomeOf(comments!, thread.id) : undefined;
@@ -257,7 +259,8 @@ export class Card {
     #render(drafts: readonly Draft[], outcome: Outcome | undefined): void {
         const { thread, suggestion, subject, resolved, decided, key } = this.item;
         const { texts, avatarOf } = this.#context;
-        const [comments, proposal] = [thread?.comments ?? [], this.#proposal];
+        const comments = thread?.comments ?? [];
+        const proposal = this.#proposal;
         const edits = new Map(
             comments.map((comment) => [comment, drafts.find(({ commentId }) => commentId === comment.id)]),
         );
@@ -294,7 +297,8 @@ export class Card {
                 : resolved && thread?.resolved
                   ? texts.replyAndReopen
                   : texts.sendComment;
-        [this.contents, this.isInUse] = [{}, drafts.length > 0 || this.#deleting !== undefined];
+        this.contents = {};
+        this.isInUse = drafts.length > 0 || this.#deleting !== undefined;
         const isInternal = (fresh?.subject ?? this.item).comments?.internal === true;
         this.#parts.begin();
         setAttributes(this.element, {
@@ -359,7 +363,8 @@ export class Card {
     }
 
     #together(): HTMLElement {
-        const [{ texts, proposalOf, finish, update }, members] = [this.#context, this.#members];
+        const { texts, proposalOf, finish, update } = this.#context;
+        const members = this.#members;
         const changes = members.map((each) => {
             const value = proposalOf(each)!;
             return each.suggestion
@@ -398,7 +403,8 @@ export class Card {
     }
 
     #labelOf({ quote: stored, target }: Pick<Subject, "quote" | "target">): string {
-        const [{ texts }, { comments, range }] = [this.#context, this.item];
+        const { texts } = this.#context;
+        const { comments, range } = this.item;
         const quote = labelers.get(anchorsOf.get(comments!)?.text ?? this)?.quote(stored, range) ?? stored;
         return (
             quote.replaceAll(MARKER, quote.trim() === MARKER ? texts.picture : " ") ||

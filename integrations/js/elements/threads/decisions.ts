@@ -59,7 +59,8 @@ function decideIn(
     change: () => unknown,
     changed: () => void,
 ): Reversible & { readonly decided: Suggestion[] } {
-    const [suggester, before] = [suggesters.get(suggestions)!, suggestions.list()];
+    const suggester = suggesters.get(suggestions)!;
+    const before = suggestions.list();
     const history = suggester.editors.size === 0 ? suggester.undoManager() : undefined;
     const record = (step?: Adopted) => {
         history!.record(step!.edits, step!.decideAgain);
@@ -153,7 +154,8 @@ export function apply(
     if (!shown?.apply?.()) {
         return undefined;
     }
-    const [resolution, { from, to }] = [resolve(item, "", texts), item.thread!.proposal!];
+    const resolution = resolve(item, "", texts);
+    const { from, to } = item.thread!.proposal!;
     const opposite = { ...item, thread: { ...item.thread!, proposal: { from: to, to: from } } };
     return {
         ...resolution,

@@ -24,7 +24,8 @@ export function dock(toolbar: HTMLElement, host: Element, roots: readonly Elemen
 export function uncover(toolbar: Element, typed: HTMLElement): void {
     const selection = getSelection();
     const caret = typed.isContentEditable && selection?.type === "Caret" ? selection.getRangeAt(0) : typed;
-    const [{ top, bottom }, bar] = [caret.getBoundingClientRect(), toolbar.getBoundingClientRect()];
+    const { top, bottom } = caret.getBoundingClientRect();
+    const bar = toolbar.getBoundingClientRect();
     if (bottom > bar.top && top > bar.top - bar.height && top < innerHeight) {
         scrollBy({ top: bottom - bar.top + 8, behavior: "instant" });
     }

@@ -48,10 +48,8 @@ const keptBy = new WeakMap<Draft, Keeper>();
 
 /** Stores the present state of a draft. `discarded` is called if the user discards it elsewhere. */
 function keep(draft: Draft, discarded: () => void): void {
-    const [previous, keeper] = [
-        keptBy.get(draft),
-        hasWords(draft) && !draft.ended ? Keeper.of(draft.subject.comments) : undefined,
-    ];
+    const previous = keptBy.get(draft);
+    const keeper = hasWords(draft) && !draft.ended ? Keeper.of(draft.subject.comments) : undefined;
     keeper?.put(draft, () => {
         draft.ended = true;
         waiting.delete(draft);
@@ -161,7 +159,8 @@ export class Drafts {
         // An internal reply to a suggestion or a shared thread is a new thread on the same subject.
         const { thread, suggestion, suggestions }: Partial<Item> =
             comments.internal === item.comments?.internal ? item : {};
-        const [body, place] = [draft.body.trim(), target ?? range?.()];
+        const body = draft.body.trim();
+        const place = target ?? range?.();
         draft.error = !comments.canComment
             ? texts.commentNotAllowed
             : draft.needsAudience

@@ -137,7 +137,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #origin: { focus(): void } | undefined;
 
     protected override subscribe(): Unsubscribe | undefined {
-        const [places, { update }] = [this.#places, this];
+        const places = this.#places;
+        const { update } = this;
         const anchors = () => [...places.sources.map((each) => internalsOf.get(each)!.anchors), ...places.suggestions];
         const previous = anchors();
         this.#editorId = typeof this.editor === "string" ? this.editor : undefined;
@@ -177,7 +178,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     /* Typing a suggestion changes only its words, which must not update all other cards. */
     #watchSuggestions(suggestions: Suggestions): Unsubscribe {
         const stateOf = () => String([suggestions.suggesting, suggestions.canEdit, suggestions.canSuggest]);
-        let [list, state] = [suggestions.list(), stateOf()];
+        let list = suggestions.list();
+        let state = stateOf();
         const stop = watchSurroundings(suggestions, (isNear) => {
             if (
                 this.#cards.some(
@@ -190,7 +192,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         return all(
             stop,
             suggestions.on("changed", () => {
-                const [previous, previousState] = [list, state];
+                const previous = list;
+                const previousState = state;
                 [list, state] = [suggestions.list(), stateOf()];
                 const [changed, ...others] = list.filter((each, i) => each !== previous[i]);
                 const card = changed && this.#cards.find(({ item }) => item.suggestion?.id === changed.id);
@@ -231,10 +234,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const suggestions = target ? [] : this.#places.suggestions;
         const { list, overflow } = this.#layout;
         const active = activeElement(this.ownerDocument) ?? null;
-        const [hadFocus, focused] = [
-            this.contains(active),
-            this.#cards.findIndex(({ element }) => element.contains(active)),
-        ];
+        const hadFocus = this.contains(active);
+        const focused = this.#cards.findIndex(({ element }) => element.contains(active));
         const previous = this.#cards[focused];
 
         const items = itemsOf(sources, suggestions, target);
@@ -367,7 +368,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     }
 
     #placeholder(texts: Messages, canStart: boolean): HTMLElement {
-        const [{ sources, suggestions }, { showsResolved, filter }] = [this.#places, this.#toolbar];
+        const { sources, suggestions } = this.#places;
+        const { showsResolved, filter } = this.#toolbar;
         const title = this.#isInvalid
             ? texts.threadsUnavailable
             : filter.size > 0
@@ -407,11 +409,13 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
     /* The keys of a card also work on the buttons that go through the list. */
     readonly #pressed = (event: KeyboardEvent): void => {
-        const [target, { key }] = [event.target as Element, event];
+        const target = event.target as Element;
+        const { key } = event;
         const card =
             this.#cards.find(({ element }) => element.contains(target)) ??
             (target.closest(".thalweg-stepper") ? this.#card : undefined);
-        const [isOnCard, isCommand] = [target === card?.element, event.ctrlKey || event.metaKey];
+        const isOnCard = target === card?.element;
+        const isCommand = event.ctrlKey || event.metaKey;
         if (event.defaultPrevented || event.altKey || target.closest("textarea, select, .thalweg-audience")) {
             return;
         }
@@ -509,7 +513,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     }
 
     #deselect(): void {
-        const [card, active] = [this.#card, activeElement(this.ownerDocument)];
+        const card = this.#card;
+        const active = activeElement(this.ownerDocument);
         if (card && active && this.contains(active)) {
             // After a tap, the focus in the text would open the keyboard.
             if (active.matches(":focus-visible:not(textarea)")) {
@@ -558,7 +563,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     }
 
     #end(draft: Draft): void {
-        const [origin, card] = [this.#origin, this.#cards.find(({ item }) => item.key === draft.key)];
+        const origin = this.#origin;
+        const card = this.#cards.find(({ item }) => item.key === draft.key);
         this.#drafts.end(draft);
         this.#afterRender = () => (draft.choices ? origin?.focus() : card?.element.focus({ preventScroll: true }));
     }

@@ -55,16 +55,17 @@ export class Filter {
     }
 
     reset(): void {
-        [this.#audience.value, this.#kind.value, this.#author.value, this.#mentions.checked] = ["", "", "", false];
+        this.#audience.value = "";
+        this.#kind.value = "";
+        this.#author.value = "";
+        this.#mentions.checked = false;
     }
 
     apply(items: readonly Item[]): Item[] {
-        const [audience, kind, author, mentioned] = [
-            this.#audience.value,
-            this.#kind.value,
-            this.#author.value,
-            this.#mentions.checked,
-        ];
+        const audience = this.#audience.value;
+        const kind = this.#kind.value;
+        const author = this.#author.value;
+        const mentioned = this.#mentions.checked;
         const mentionsUser = ({ thread, comments }: Item) =>
             thread?.comments.some(({ mentions }) =>
                 mentions?.some(({ id }) => id === internalsOf.get(comments!)!.user()?.id),

@@ -10,7 +10,8 @@ export const groupInId = (id: string): string | undefined => /^([^~]+)~\d+$/.exe
 
 /** Returns the members of the group of each open item that has one, in the given order. */
 export function groupsOf(items: readonly Item[]): Map<Item, readonly Item[]> {
-    const [byKey, groups] = [new Map<string, Item[]>(), new Map<Item, Item[]>()];
+    const byKey = new Map<string, Item[]>();
+    const groups = new Map<Item, Item[]>();
     for (const item of items) {
         const { suggestion, thread, resolved } = item;
         const name = suggestion ? groupInId(suggestion.id) : !resolved && thread?.proposal?.group;
@@ -31,7 +32,8 @@ export function tally(changes: readonly HTMLElement[], more: (count: number) => 
     const lines: HTMLElement[] = [];
     let rest = changes;
     while (rest.length > 0 && lines.length < MAX_LINES) {
-        const [first, { length }] = [rest[0]!, rest];
+        const first = rest[0]!;
+        const { length } = rest;
         rest = rest.filter((each) => !each.isEqualNode(first));
         lines.push(h("div", "summary", {}, length - rest.length > 1 && `${length - rest.length} × `, first));
     }

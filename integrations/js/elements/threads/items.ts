@@ -82,7 +82,8 @@ export function positionOf({ range, thread, subject, comments }: Item): number |
 export function inPageOrder(items: readonly Item[], elementOf: (item: Item) => Element | undefined): Item[] {
     const places = items.map((item) => {
         const { thread, subject } = item;
-        const [element, target] = [elementOf(item), (thread ?? subject)?.target];
+        const element = elementOf(item);
+        const target = (thread ?? subject)?.target;
         const position = positionOf(item) ?? 0;
         const time = item.suggestion?.time ?? thread?.comments[0]!.created ?? Number.MAX_VALUE;
         return { item, element, position, time, group: element ? 1 : !target ? 2 : target.part === "" ? 0 : 3 };

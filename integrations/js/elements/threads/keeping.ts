@@ -73,7 +73,8 @@ export class Keeper {
     }
 
     private constructor(private readonly comments: Comments) {
-        const [container, { part, url }] = [containerOf(comments), internalsOf.get(comments)!.anchors];
+        const container = containerOf(comments);
+        const { part, url } = internalsOf.get(comments)!.anchors;
         this.#device = workOf(container).isDraft
             ? undefined
             : new KeptValues(container, `comments/${encodeURIComponent(part + url)}/`);
@@ -97,7 +98,9 @@ export class Keeper {
 
     /** Adds or updates a comment that has words. */
     put(draft: Draft, discard: () => void): void {
-        const [container, kept, known] = [containerOf(this.comments), toKept(draft), this.#drafts.get(draft)];
+        const container = containerOf(this.comments);
+        const kept = toKept(draft);
+        const known = this.#drafts.get(draft);
         if (kept.text !== known?.text || kept.context !== known.context) {
             this.#drafts.set(draft, kept);
             // The storage of a tab ends with it.
@@ -118,7 +121,8 @@ export class Keeper {
     }
 
     #write(): boolean {
-        const [device, hasDrafts] = [this.#device, this.#drafts.size > 0];
+        const device = this.#device;
+        const hasDrafts = this.#drafts.size > 0;
         if (!device) {
             return false;
         }

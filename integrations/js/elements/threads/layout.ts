@@ -28,7 +28,8 @@ interface Actions {
 /** Scrolls the nearest element around a card that has a scroll bar, unless that would also move what the user is working in. */
 function scrollAlone(card: Element, working: readonly Element[]): void {
     for (let box = card.parentElement; box && !working.some((each) => box!.contains(each)); box = box.parentElement) {
-        const [inner, outer] = [card.getBoundingClientRect(), box.getBoundingClientRect()];
+        const inner = card.getBoundingClientRect();
+        const outer = box.getBoundingClientRect();
         box.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
     }
 }
@@ -165,7 +166,9 @@ export class Layout {
             current !== previous ||
             cards.length !== this.#cards.length ||
             cards.some((card, i) => card !== this.#cards[i]);
-        [this.#cards, this.#current, this.#texts] = [cards, current, texts];
+        this.#cards = cards;
+        this.#current = current;
+        this.#texts = texts;
         if (previous && previous !== current) {
             this.#sizes?.unobserve(previous.element);
         }
@@ -186,7 +189,8 @@ export class Layout {
     /** @param reveals whether the words of the sheet must become visible even if it was open */
     #place(reveals = false): void {
         const { host, places, list } = this;
-        const [cards, current] = [this.#cards, this.#current];
+        const cards = this.#cards;
+        const current = this.#current;
         const roots = host.layout === "margin" ? places.roots.filter((root) => root.getClientRects().length > 0) : [];
         const wasInMargin = this.inMargin;
         this.inMargin = roots.length > 0 && isBeside(host, roots[0]);

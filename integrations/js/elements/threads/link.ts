@@ -216,7 +216,8 @@ export class PageLink {
 
     /* A highlight of CSS changes no element of the editor, so it cannot disturb a composition. */
     #mark(place: Place | undefined): void {
-        const [previous, highlights] = [this.#marked, globalThis.CSS?.highlights];
+        const previous = this.#marked;
+        const highlights = globalThis.CSS?.highlights;
         if (place === previous) {
             return;
         }

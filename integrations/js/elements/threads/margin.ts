@@ -72,7 +72,8 @@ export class Margin {
     ): Entry[] {
         const { top: origin, width } = this.list.getBoundingClientRect();
         if (`${width} ${limit}` !== this.#size) {
-            [this.#size, this.#heights] = [`${width} ${limit}`, new WeakMap()];
+            this.#size = `${width} ${limit}`;
+            this.#heights = new WeakMap();
             this.list.style.setProperty("--_limit", `${limit}px`);
         }
         // All changes come before all measurements, so that the browser computes the layout once.
@@ -105,7 +106,8 @@ export class Margin {
     layOut(cards: readonly Card[], current: Card | undefined, texts: Messages): void {
         const view = this.#view();
         const { folded } = view;
-        const [row, size] = [folded + GAP, Math.max(0, view.bottom - view.top)];
+        const row = folded + GAP;
+        const size = Math.max(0, view.bottom - view.top);
         const origin = this.list.getBoundingClientRect().top;
         const start = Math.max(origin, this.toolbar.getBoundingClientRect().bottom + GAP, view.top);
         // The screens before and after the window are ready for scrolling.

@@ -15,7 +15,8 @@ export function resultsOf({ suggestions, suggestion }: Item, texts: Messages): s
     if (!suggestion || !DIGIT.test(suggestion.inserted + suggestion.deleted)) {
         return [];
     }
-    const [{ id }, offers] = [suggestion, suggestions!.acceptedWith(suggestion.id)];
+    const { id } = suggestion;
+    const offers = suggestions!.acceptedWith(suggestion.id);
     const sentence = (accepted: readonly string[], message: (numbers: string) => string) => {
         const numbers = joinedNumbers(runsOf.get(suggestions!)!, id, accepted);
         return numbers.length > 0 ? [message(shortened(numbers.join("; "), MAX_NUMBERS))] : [];

@@ -5,7 +5,8 @@ export class Parts {
 
     /** Begins an update. */
     begin(): void {
-        [this.#previous, this.#present] = [this.#present, new Map()];
+        this.#previous = this.#present;
+        this.#present = new Map();
     }
 
     keep<Part>(key: unknown, dependencies: readonly unknown[], create: () => Part): Part {

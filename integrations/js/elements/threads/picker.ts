@@ -41,7 +41,9 @@ export class Picker {
         this.#search?.abort();
         const { signal } = (this.#search = new AbortController());
         const texts = messagesFor(languageOf(this.input));
-        [this.#query, this.#found, this.#confirmed] = [query, undefined, false];
+        this.#query = query;
+        this.#found = undefined;
+        this.#confirmed = false;
         this.input.addEventListener("blur", () => this.close(), { signal });
         addEventListener("scroll", () => this.#place(), { signal, capture: true });
         // After a space, the user may be writing on, and only a match opens the box.
@@ -49,7 +51,8 @@ export class Picker {
         if (isName && !this.#box.isConnected) {
             this.#show([], texts.loading);
         }
-        let [found, note] = [[] as Person[], texts.mentionNotFound];
+        let found = [] as Person[];
+        let note = texts.mentionNotFound;
         try {
             found = (await this.options.users(query, signal)).slice(0, MAX_OPTIONS);
         } catch (error) {
@@ -114,7 +117,8 @@ export class Picker {
 
     /** Returns whether the box has used a key. */
     handle(event: KeyboardEvent): boolean {
-        const [{ key }, found] = [event, this.#found];
+        const { key } = event;
+        const found = this.#found;
         if (!this.#box.isConnected || isComposing(event) || event.shiftKey) {
             return false;
         }

@@ -93,11 +93,9 @@ export class Places {
     /** Reads the properties of the element, and the plugins of its editors. Returns whether the properties are valid. */
     read(): boolean {
         const { comments, internalDocument, suggestions, editor, editors } = this.host;
-        const [given, single, several] = [
-            [comments].flat().filter((each) => each != null),
-            domOf(editor, this.host),
-            [editors].flat().map((each) => domOf(each, this.host)),
-        ];
+        const given = [comments].flat().filter((each) => each != null);
+        const single = domOf(editor, this.host);
+        const several = [editors].flat().map((each) => domOf(each, this.host));
         const adapters = [
             ...adaptersOf(single).filter(({ source }) => madeByEditors.has(source)),
             ...several.flatMap(adaptersOf),
@@ -197,7 +195,8 @@ export class Places {
     /** Returns the selected words or picture of an editor. */
     selectionIn(editor: Element | undefined): { comments: Comments; words: TextRange } | undefined {
         const [adapter] = adaptersOf(editor);
-        const [comments, selection] = [this.#ofText(adapter?.text), adapter?.selection()];
+        const comments = this.#ofText(adapter?.text);
+        const selection = adapter?.selection();
         const words = comments && selection && anchorsOf.get(comments)!.characters.trim(selection);
         return words && words.from < words.to ? { comments, words } : undefined;
     }
@@ -208,10 +207,8 @@ export class Places {
     }
 
     #findElements(): Map<unknown, Element> {
-        const [elements, sources] = [
-            new Map<unknown, Element>(),
-            this.sources.filter((each) => !anchorsOf.has(each) && each.threads().length > 0),
-        ];
+        const elements = new Map<unknown, Element>();
+        const sources = this.sources.filter((each) => !anchorsOf.has(each) && each.threads().length > 0);
         // A control comes after its row, and so takes the threads of its field.
         for (const element of boundIn(this.form)) {
             const edited = editedBy.get(element)!;

@@ -73,7 +73,9 @@ export class ItemSelection {
         }
         if (itemWithId(items, this.#linked)) {
             // It may be selected already, but out of view.
-            [this.#element.selected, this.#applied, this.#linked] = [this.#linked, undefined, undefined];
+            this.#element.selected = this.#linked;
+            this.#applied = undefined;
+            this.#linked = undefined;
         }
     }
 
@@ -81,7 +83,8 @@ export class ItemSelection {
     #applySelected(items: readonly Item[]): void {
         if (this.#element.selected !== this.#applied) {
             const item = itemWithId(items, this.#element.selected);
-            [this.#key, this.#applied] = [item?.key, item && this.#element.selected];
+            this.#key = item?.key;
+            this.#applied = item && this.#element.selected;
             this.#requested = item && { key: item.key, isPlaced: false };
             if (item) {
                 this.#toolbar.showsResolved = item.resolved === true;

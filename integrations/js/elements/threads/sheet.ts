@@ -70,7 +70,8 @@ export class Sheet {
 
     /** Scrolls some words into the part of the window that the sheet leaves. */
     reveal(place: Place | undefined): void {
-        const [words, { top, bottom }] = [extentOf(place), windowExtent()];
+        const words = extentOf(place);
+        const { top, bottom } = windowExtent();
         const header = parseFloat(getComputedStyle(this.toolbar.element).top) || 0;
         if (words && this.#card) {
             scrollInto(

@@ -107,7 +107,8 @@ function fill<Of extends Box>(
     frame: Frame,
 ): Placed<Of>[] {
     const kept = [...boxes];
-    let [nearest, room] = [undefined as Of | undefined, 0];
+    let nearest = undefined as Of | undefined;
+    let room = 0;
     while (kept.length > 0 && roomFor(kept) + room > bottom - top + 1) {
         nearest = isAbove ? kept.shift() : kept.pop();
         room = isVisible ? frame.folded + GAP : 0;

@@ -53,7 +53,8 @@ export function holdWords(comments: Comments, range: TextRange | undefined): Sub
         return undefined;
     }
     const text = string.collaborative();
-    const [start, end] = [text.cursor(words.from, "after"), text.cursor(words.to, "before")];
+    const start = text.cursor(words.from, "after");
+    const end = text.cursor(words.to, "before");
     return {
         comments,
         from: words.from,

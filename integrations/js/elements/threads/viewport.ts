@@ -11,7 +11,8 @@ export type Place = Range | Element;
 
 /** Returns whether two elements are in different columns of the page. */
 export function isBeside(element: Element, other: Element | undefined): boolean {
-    const [own, its] = [element.getBoundingClientRect(), other?.getBoundingClientRect()];
+    const own = element.getBoundingClientRect();
+    const its = other?.getBoundingClientRect();
     return its !== undefined && its.width > 0 && (own.left >= its.right - 1 || own.right <= its.left + 1);
 }
 
@@ -63,7 +64,8 @@ export function viewOf(element: Element): Extent {
  */
 export function scrollInto(place: Place, { top, bottom }: Extent, needed: number): void {
     const distance = (first: number, end: number) => {
-        const [at, last] = [extentOf(place)?.top ?? first, Math.max(first, end - needed)];
+        const at = extentOf(place)?.top ?? first;
+        const last = Math.max(first, end - needed);
         return (
             at -
             (at < first - needed || at > end
@@ -73,7 +75,8 @@ export function scrollInto(place: Place, { top, bottom }: Extent, needed: number
     };
     for (const scroller of scrollersOf(elementAt(place))) {
         const box = scroller.getBoundingClientRect();
-        const [first, end] = [Math.max(top, box.top), Math.min(bottom, box.bottom)];
+        const first = Math.max(top, box.top);
+        const end = Math.min(bottom, box.bottom);
         scroller.scrollBy({
             top: end > first ? distance(first, end) : distance(box.top, box.bottom),
             behavior: "instant",

@@ -135,11 +135,13 @@ export const replacementOf = (removed: string, added: string, texts: Messages): 
 
 /** Puts an arrow between the old and the new words of each pending replacement in a quotation. */
 export function withArrows(quote: string, { comments, range }: Item): string {
-    const [anchors, from] = [anchorsOf.get(comments!), range()?.from];
+    const anchors = anchorsOf.get(comments!);
+    const from = range()?.from;
     if (from === undefined || anchors?.characters.slice(from, from + quote.length) !== quote) {
         return quote;
     }
-    let [end, previous] = [0, ""];
+    let end = 0;
+    let previous = "";
     return (anchors.text.collaborative().contents(from, from + quote.length) as Span[])
         .map(({ insert, attributes = {} }) => {
             const side = Object.keys(attributes).some((key) => key.startsWith("$deletion:"))
@@ -148,7 +150,8 @@ export function withArrows(quote: string, { comments, range }: Item): string {
                   ? "new"
                   : "";
             const arrow = !side || !previous || side === previous ? "" : side === "new" ? " → " : " ← ";
-            [end, previous] = [end + insert.length, side];
+            end = end + insert.length;
+            previous = side;
             return arrow + quote.slice(end - insert.length, end);
         })
         .join("");
@@ -195,7 +198,8 @@ export function formatsInWords(formats: readonly SuggestedFormat[], texts: Messa
         const ordered = changes.toSorted((one, other) => Number(other.key === "$block") - Number(one.key === "$block"));
         const side = (name: "before" | "after") =>
             [...new Set(ordered.map((each) => formatInWords(each.key, each[name], texts)))].filter(Boolean).join(", ");
-        const [before, after] = [side("before"), side("after")];
+        const before = side("before");
+        const after = side("after");
         return sentence(
             !before || before === after
                 ? texts.suggestedFormat

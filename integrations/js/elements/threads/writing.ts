@@ -91,7 +91,8 @@ export class Writing {
 
     /* A target always has a draft. One with words stays with its target when the property changes. */
     #offerTarget(): void {
-        const [{ target }, comments] = [this.#element, this.#places.ofTargets];
+        const { target } = this.#element;
+        const comments = this.#places.ofTargets;
         const subject =
             target && comments?.canComment
                 ? holdTarget(comments, target, target.quote ?? target.field ?? "")
@@ -141,7 +142,9 @@ export class Writing {
             this.#focus(Object.assign(begun, { isFollowUp: false }));
             return;
         }
-        const [comments, quote, target] = [item.comments!, item.thread?.quote ?? "", item.thread?.target];
+        const comments = item.comments!;
+        const quote = item.thread?.quote ?? "";
+        const target = item.thread?.target;
         const range = item.suggestion
             ? wordsOfThread(anchorsOf.get(comments)!.characters, item.range()!)
             : item.range();

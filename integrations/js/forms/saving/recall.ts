@@ -98,7 +98,9 @@ export function recallField(field: Field, earlier: Earlier, obsolete: Set<Unsent
     if (!slot || own.length === 0) {
         return [];
     }
-    const [path, stored, isList] = [source.storedPath(name), snapshot(slot.get()), slot.type === "array"];
+    const path = source.storedPath(name);
+    const stored = snapshot(slot.get());
+    const isList = slot.type === "array";
     const valueOf = (write: Write) => valueAt(write.place.value, path.slice(write.path.length));
     const last = own.at(-1)!;
     let value = last.place.action === "remove" ? undefined : valueOf(last);
@@ -108,7 +110,8 @@ export function recallField(field: Field, earlier: Earlier, obsolete: Set<Unsent
         const ticks = writes.flatMap((write) =>
             [valueOf(write) ?? []].flat().map((each): [unknown, boolean] => [each, write.place.action !== "remove"]),
         );
-        const [first, latest] = [new Map(ticks.toReversed()), new Map(ticks)];
+        const first = new Map(ticks.toReversed());
+        const latest = new Map(ticks);
         const all = [...new Set([...((stored as unknown[] | undefined) ?? []), ...latest.keys()])];
         value = all.filter((each) => latest.get(each) !== false);
         seen = [all.filter((each) => !first.get(each))];

@@ -70,7 +70,8 @@ export class FieldEdit {
         } = this.field;
         const own = this.latest ? edits.filter((edit) => isEditOf(edit, string ?? source.structure)) : [];
         const ids = new Set([this.latest?.ids, ...this.#corrected].flat());
-        const [path, mayHaveMoved] = [source.storedPath(name), page.lists.mayHaveMoved(source.value)];
+        const path = source.storedPath(name);
+        const mayHaveMoved = page.lists.mayHaveMoved(source.value);
         // An undo is no edit of the field, so only its path tells. That may be another row's if rows have moved.
         return string !== undefined
             ? own

@@ -84,7 +84,8 @@ export async function inFluid<T, C extends Content>(
     }
     await saved(ada);
     const bob = await open("bob");
-    const [mine, theirs] = [view(partOf(ada)), view(partOf(bob))];
+    const mine = view(partOf(ada));
+    const theirs = view(partOf(bob));
     async function received(): Promise<void> {
         await saved(ada);
         await until(() => sequenceNumber(bob) >= sequenceNumber(ada));

@@ -87,7 +87,8 @@ function replaceWords({ text, step }: Replica, n: number, column: number, word: 
 }
 
 async function storedTable() {
-    const [id, store] = [randomUUID(), mkdtempSync(join(tmpdir(), "breadth-"))];
+    const id = randomUUID();
+    const store = mkdtempSync(join(tmpdir(), "breadth-"));
     const open = () => openTables(id, { ...access("ada"), store });
     const { tables, session } = await open();
     return {

@@ -58,8 +58,10 @@ export async function inThalweg<S extends ContainerSchema, C extends Content>(
         await container.connected();
         return container;
     }
-    const [ada, bob] = [await open("ada"), await open("bob", bobsClient)];
-    const [mine, theirs] = [view(ada), view(bob)];
+    const ada = await open("ada");
+    const bob = await open("bob", bobsClient);
+    const mine = view(ada);
+    const theirs = view(bob);
     let summarizer: Container<S>;
     let upload: () => Promise<unknown>;
     async function received(): Promise<void> {
@@ -121,8 +123,10 @@ export function inYjs<T extends ConstructorParameters<typeof Y.UndoManager>[0], 
     root: (document: Y.Doc) => T,
     view: (root: T) => C,
 ): Pair<C> {
-    const [ada, bob] = [new Y.Doc(), new Y.Doc()];
-    const [mine, theirs] = [view(root(ada)), view(root(bob))];
+    const ada = new Y.Doc();
+    const bob = new Y.Doc();
+    const mine = view(root(ada));
+    const theirs = view(root(bob));
     const manager = new Y.UndoManager(root(ada), { captureTimeout: 0 });
     const send = (update: Uint8Array) => Y.applyUpdate(bob, update);
     const pull = (target: Y.Doc, source: Y.Doc) =>

@@ -27,7 +27,10 @@ interface LogState {
 export function logOf(documentId: string): () => Promise<LogState> {
     const { url, tenant, tokenProvider } = access("observer");
     const token = tokenProvider.fetchToken({ tenantId: tenant, documentId, refresh: false });
-    let [read, edited, confirmed, summarized] = [0, 0, 0, 0];
+    let read = 0;
+    let edited = 0;
+    let confirmed = 0;
+    let summarized = 0;
     return async () => {
         for (;;) {
             const response = await fetch(`${url}/deltas/${tenant}/${documentId}?from=${read}`, {

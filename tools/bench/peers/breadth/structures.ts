@@ -294,11 +294,9 @@ interface NewMap extends Subject {
 }
 
 function newMap(): NewMap {
-    const [id, client, schema] = [
-        randomUUID(),
-        new ThalwegClient(access("ada")),
-        { initialObjects: { prices: SharedMap } },
-    ];
+    const id = randomUUID();
+    const client = new ThalwegClient(access("ada"));
+    const schema = { initialObjects: { prices: SharedMap } };
     return {
         async create(fill) {
             const container = await client.open(id, schema, { initialize: ({ prices }) => fill(prices) });

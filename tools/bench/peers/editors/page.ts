@@ -57,7 +57,8 @@ const products: Record<string, (doc: Node) => Pair | Promise<Pair>> = {
     },
 
     yjs(content) {
-        const [ada, bob] = [new Y.Doc(), new Y.Doc()];
+        const ada = new Y.Doc();
+        const bob = new Y.Doc();
         prosemirrorToYXmlFragment(content, ada.getXmlFragment());
         Y.applyUpdate(bob, Y.encodeStateAsUpdate(ada));
         const [sender, receiver] = [ada, bob].map((each) => {
@@ -74,7 +75,8 @@ const products: Record<string, (doc: Node) => Pair | Promise<Pair>> = {
     },
 
     text(doc) {
-        const [ada, bob] = [new TextDocument("ada"), new TextDocument("bob")];
+        const ada = new TextDocument("ada");
+        const bob = new TextDocument("bob");
         setInitialContent(ada, doc);
         bob.merge(ada.encode());
         const updates: Uint8Array[] = [];
@@ -153,14 +155,16 @@ async function sharedString(
     highlights: Record<string, number> = {},
 ): Promise<Pair> {
     const service = ThalwegClient.inMemory();
-    const [ada, bob] = [service.client("ada", { summaries: false }), service.client("bob", { summaries: false })];
+    const ada = service.client("ada", { summaries: false });
+    const bob = service.client("bob", { summaries: false });
     const open = async (client: ThalwegClient) => edit(await openDocument(client, doc), client === ada);
     const run = async (client?: ThalwegClient) => {
         service.resume(client);
         await service.settled();
         service.pause();
     };
-    const [sender, receiver] = [await open(ada), await open(bob)];
+    const sender = await open(ada);
+    const receiver = await open(bob);
     await run();
     for (const [selector, count] of Object.entries(highlights)) {
         if ([sender, receiver].some(({ dom }) => dom.querySelectorAll(selector).length !== count)) {

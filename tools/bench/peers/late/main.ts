@@ -89,7 +89,9 @@ async function play(open: Product, seed: number) {
             (number: number) =>
             <T>(options: readonly T[]) =>
                 options[Math.floor(number * options.length)];
-        const [user, kind, action] = [Math.floor(random() * USERS), random(), picker(random())(weighted)!];
+        const user = Math.floor(random() * USERS);
+        const kind = random();
+        const action = picker(random())(weighted)!;
         const choices = { first: picker(random()), second: picker(random()), name };
         if (kind < 0.15) {
             await synchronize(user);

@@ -124,8 +124,11 @@ export class Oracle {
         { plain, target }: Edit,
         isNew: (name: string) => boolean,
     ): void {
-        const [work, before, after] = [this.#work[user]!, itemsOf(earlier), itemsOf(later)];
-        const [gone, come] = [without(before, after), without(after, before)];
+        const work = this.#work[user]!;
+        const before = itemsOf(earlier);
+        const after = itemsOf(later);
+        const gone = without(before, after);
+        const come = without(after, before);
         for (const [name, item] of come) {
             work.removed.delete(name);
             if (isNew(name)) {
@@ -156,7 +159,9 @@ export class Oracle {
     }
 
     synchronized(user: number, document: Entries, returned: Returned): void {
-        const [work, before, after] = [this.#work[user]!, this.#saved, itemsOf(document)];
+        const work = this.#work[user]!;
+        const before = this.#saved;
+        const after = itemsOf(document);
         for (const [name, { structure, place, within }] of without(before, after)) {
             if (work.removed.has(name) || (place && work.plain.has(place))) {
                 continue;
@@ -167,7 +172,8 @@ export class Oracle {
             }
         }
         for (const [name, { within }] of before) {
-            const [parent, seen] = [within.at(-1), this.#seen[user]!.get(name)?.within.at(-1)];
+            const parent = within.at(-1);
+            const seen = this.#seen[user]!.get(name)?.within.at(-1);
             if (
                 isId(name) &&
                 seen &&

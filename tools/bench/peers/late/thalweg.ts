@@ -102,7 +102,8 @@ class Document implements Replica {
     }
 
     set(path: Path, content: Content): void {
-        const [key, parent] = [path.at(-1)!, path.slice(0, -1)];
+        const key = path.at(-1)!;
+        const parent = path.slice(0, -1);
         this.#container.edit(() => {
             switch (path[0]) {
                 case "pages":
@@ -122,7 +123,8 @@ class Document implements Replica {
     }
 
     remove(path: Path): void {
-        const [key, parent] = [path.at(-1)!, path.slice(0, -1)];
+        const key = path.at(-1)!;
+        const parent = path.slice(0, -1);
         switch (path[0]) {
             case "pages":
                 return this.#list(parent).removeAt(this.#index(path));

@@ -48,7 +48,8 @@ export function blocksOf(doc: Node): Block[] {
     const blocks: Block[] = [];
     const visit = (parent: Node, start: number, slot: Slot): void =>
         parent.forEach((node, offset, index) => {
-            const [position, role] = [start + offset, node.type.spec.tableRole as string | undefined];
+            const position = start + offset;
+            const role = node.type.spec.tableRole as string | undefined;
             if (node.isTextblock) {
                 blocks.push({
                     node,
@@ -68,7 +69,8 @@ export function blocksOf(doc: Node): Block[] {
 }
 
 export function survey(doc: Node): Survey {
-    const [blocks, places] = [blocksOf(doc), new Map<string, Block[]>()];
+    const blocks = blocksOf(doc);
+    const places = new Map<string, Block[]>();
     blocks.forEach((block) => block.letters.forEach((letter) => append(places, letter, block)));
     return { blocks, places };
 }

@@ -65,9 +65,11 @@ function page(words: Words): JSONContent {
 
 /** With an even seed, one user is offline for a while, and the session lasts at least until the return. */
 async function play(open: Product, seed: number, minutes: number): Promise<Result> {
-    const [words, random] = [new Words(), generator(seed)];
+    const words = new Words();
+    const random = generator(seed);
     const session = new Session(await open(page(words), generator(-seed)), words);
-    const [given, start] = [words.count, clock.now];
+    const given = words.count;
+    const start = clock.now;
     const writers = session.users.map((user) => ({
         next: start,
         pauses: write(session, user, generator(seed * 1000 + user.index * 77_777)),
@@ -75,7 +77,8 @@ async function play(open: Product, seed: number, minutes: number): Promise<Resul
     const earliest = () => writers.reduce((one, other) => (other.next < one.next ? other : one));
     const traveller = seed % 2 === 0 ? session.users[Math.floor(random() * 3)] : undefined;
     const leaves = start + 10_000 + random() * 30_000;
-    let [away, returnsAfter] = [false, 0];
+    let away = false;
+    let returnsAfter = 0;
     for (let time = start + EXCHANGE_MILLIS; time < start + minutes * 60_000 || away; time += EXCHANGE_MILLIS) {
         for (let writer = earliest(); writer.next < time; writer = earliest()) {
             clock.now = Math.round(writer.next);
@@ -93,7 +96,8 @@ async function play(open: Product, seed: number, minutes: number): Promise<Resul
             session.replicas.setOnline(traveller.index, true);
             await session.exchange(order, true);
         } else if (traveller && returnsAfter === 0 && time > leaves) {
-            [away, returnsAfter] = [true, traveller.actions + OFFLINE_ACTIONS];
+            away = true;
+            returnsAfter = traveller.actions + OFFLINE_ACTIONS;
             session.replicas.setOnline(traveller.index, false);
         }
     }

@@ -79,7 +79,8 @@ export class Session {
         if (user.editor.state.doc === doc) {
             return;
         }
-        const [before, after] = [survey(doc), survey(user.editor.state.doc)];
+        const before = survey(doc);
+        const after = survey(user.editor.state.doc);
         const gone = [...before.places.keys()].filter((letter) => !after.places.has(letter));
         const come = [...after.places.keys()].filter((letter) => !before.places.has(letter));
         // An undo is not meant to delete what others have written.
@@ -131,7 +132,8 @@ export class Session {
         const after = survey(doc);
         this.diverged ||= online.some(({ editor }) => editor.state.doc.textContent !== doc.textContent);
         for (const letter of this.#sent) {
-            const [count, deleters] = [after.places.get(letter)?.length ?? 0, this.#deleters.get(letter)];
+            const count = after.places.get(letter)?.length ?? 0;
+            const deleters = this.#deleters.get(letter);
             if (count > 1) {
                 this.#find("doubled", letter, atReturn);
             }

@@ -235,7 +235,10 @@ export function* write(session: Session, user: User, random: () => number): Gene
     writer.click(random(), random());
     for (;;) {
         const step = among(STEPS, random());
-        const [a, b, c, pause] = [random(), random(), random(), random()];
+        const a = random();
+        const b = random();
+        const c = random();
+        const pause = random();
         yield 400 - 1500 * Math.log(1 - pause);
         yield* (step(writer, a, b, c) as Pauses | undefined) ?? [];
         user.actions += step === type ? 0 : 1;

@@ -65,7 +65,8 @@ async function openYjs(shape: Shape, name: string, stored: boolean): Promise<Doc
     const document = new Y.Doc();
     const persistence = stored ? new IndexeddbPersistence(name, document) : undefined;
     await persistence?.whenSynced;
-    const [map, text] = [document.getMap("map"), document.getText("text")];
+    const map = document.getMap("map");
+    const text = document.getText("text");
     return {
         write: (index) =>
             shape === "map"

@@ -145,7 +145,8 @@ async function measure(title: string, database?: string, bucket: string[] = []):
     const url = at(service.port);
     const client = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider(KEY, "Ada") });
     const id = randomUUID();
-    const [report, notes] = [await client.open(id, SCHEMA), await client.open(randomUUID(), SCHEMA)];
+    const report = await client.open(id, SCHEMA);
+    const notes = await client.open(randomUUID(), SCHEMA);
     await Promise.all([report.connected(), notes.connected()]);
     const rows = [
         `| ${title} | s | CPU of the service per photo, ms | keystroke: median, ms | longest, ms |`,
@@ -154,12 +155,10 @@ async function measure(title: string, database?: string, bucket: string[] = []):
 
     async function step(name: string, work: () => Promise<unknown>): Promise<void> {
         console.error(`${title}: ${name} …`);
-        const [start, before, keystrokes, end] = [
-            performance.now(),
-            service.cpu(),
-            [] as number[],
-            new AbortController(),
-        ];
+        const start = performance.now();
+        const before = service.cpu();
+        const keystrokes = [] as number[];
+        const end = new AbortController();
         const typing = (async () => {
             for (; !end.signal.aborted; await sleep(100)) {
                 const pressed = performance.now();
@@ -169,7 +168,8 @@ async function measure(title: string, database?: string, bucket: string[] = []):
             }
         })();
         await work();
-        const [seconds, { all, compilers = 0 }] = [(performance.now() - start) / 1000, service.cpuSince(before)];
+        const seconds = (performance.now() - start) / 1000;
+        const { all, compilers = 0 } = service.cpuSince(before);
         end.abort();
         await typing;
         rows.push(
@@ -239,7 +239,8 @@ async function measure(title: string, database?: string, bucket: string[] = []):
     if (statSync(file).size < (settings.photos * BYTES * 4) / 3) throw new Error("the export lacks photos");
 
     for (const { megabits, roundTrip } of NETWORKS) {
-        const [plain, attached]: number[][] = [[], []];
+        const plain: number[] = [];
+        const attached: number[] = [];
         for (let round = 0; round < settings.rounds; round++) {
             // New links, because one goes on sending what a closed page has requested.
             plain.push(await firstPhoto((await startLink(sitePort, megabits, roundTrip)).port));

@@ -12,7 +12,8 @@ type Figures = Record<string, number>;
 const OFFLINE_CARDS = 200;
 const BYTES = ["kB", "sent"];
 
-const [plain, compressed] = [await startService(hocuspocusService(false)), await startService(hocuspocusService(true))];
+const plain = await startService(hocuspocusService(false));
+const compressed = await startService(hocuspocusService(true));
 const thalweg = await startService(thalwegService);
 
 type Product = Pick<Task, "client" | "sendsOnce" | "port"> & { readonly title: string };
@@ -90,7 +91,8 @@ async function printTable(
 
 for (const size of settings.fluid ? [] : settings.cards) {
     await printTable(`opening ${number(size)} cards`, [...YJS, THALWEG], async (product) => {
-        const [first, id] = [await create(product, 10), await create(product, size)];
+        const first = await create(product, 10);
+        const id = await create(product, size);
         return () => visit({ ...product, step: "open", id, size, first });
     });
 }

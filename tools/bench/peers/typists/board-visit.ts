@@ -51,7 +51,9 @@ async function open() {
     await first.synced();
     first.description(0, ignore);
     await first.close();
-    const [memory, bytes, start] = [await reachableMB(), traffic().down, processMillis()];
+    const memory = await reachableMB();
+    const bytes = traffic().down;
+    const start = processMillis();
     const board = await boards.open(task.port, task.id!, "Ada");
     await board.synced();
     board.listen(ignore);
@@ -78,7 +80,8 @@ function edit(board: Board, random: () => number, number: number): void {
 }
 
 async function comeBack() {
-    const [ada, bob] = [await boards.open(task.port, task.id!, "Ada"), await boards.open(task.port, task.id!, "Bob")];
+    const ada = await boards.open(task.port, task.id!, "Ada");
+    const bob = await boards.open(task.port, task.id!, "Bob");
     await Promise.all([ada.synced(), bob.synced()]);
     ada.listen(ignore);
     ada.disconnect();
@@ -97,12 +100,16 @@ async function comeBack() {
     await bob.close();
     await reachableMB();
 
-    let [longest, last] = [0, threadMillis()];
+    let longest = 0;
+    let last = threadMillis();
     const tick = () => {
         const now = threadMillis();
-        [longest, last] = [Math.max(longest, now - last), now];
+        longest = Math.max(longest, now - last);
+        last = now;
     };
-    const [timer, bytes, start] = [setInterval(tick, 2), traffic(), processMillis()];
+    const timer = setInterval(tick, 2);
+    const bytes = traffic();
+    const start = processMillis();
     await ada.reconnect();
     tick();
     clearInterval(timer);

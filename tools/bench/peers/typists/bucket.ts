@@ -3,7 +3,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { freePort, startService } from "./service.ts";
 
-const [ACCESS_KEY, SECRET_KEY] = ["bench", "secret-of-the-benchmark"];
+const ACCESS_KEY = "bench";
+const SECRET_KEY = "secret-of-the-benchmark";
 
 /** Starts the server, and returns the options with which the production jar uses it. Its keys are set as variables. */
 export async function startBucket(): Promise<string[]> {

@@ -121,7 +121,8 @@ async function open({ shared, elements }: (typeof COLUMNS)[number], content: str
         /** Returns the milliseconds of one press. */
         async measure({ title, key, times, growth }: Work, block: number): Promise<number> {
             await page.evaluate((index) => contract.moveCaret(index), block);
-            const [size, start] = [await rest(), await millis()];
+            const size = await rest();
+            const start = await millis();
             for (let i = 0; i < times; i++) {
                 await page.keyboard.press(key);
                 await sleep(KEY_MILLIS);

@@ -66,7 +66,8 @@ const files = new Map<string, Buffer>(
     ),
 );
 
-const [thalweg, hocuspocus] = [await startService(thalwegService), await startService(hocuspocusService(true))];
+const thalweg = await startService(thalwegService);
+const hocuspocus = await startService(hocuspocusService(true));
 const starter = await starterBackend();
 const backends = {
     thalweg: await thalwegBackend(thalweg.port),
@@ -169,7 +170,8 @@ for (const [index, { id, product, rendered }] of PAGES.entries()) {
         for (let i = 0; i < 20; i++) await backends[product](id);
         continue;
     }
-    const [author, reader] = [await newPage(), await newPage()];
+    const author = await newPage();
+    const reader = await newPage();
     for (const page of [author, reader]) {
         await page.goto(`http://127.0.0.1:${port}/${index}.html`);
         await page.evaluate(() => visit);

@@ -23,7 +23,9 @@ export async function startLink(port: number, megabits: number, roundTrip: numbe
         const origin = connect({ host: "127.0.0.1", port, noDelay: true });
         const openAt = performance.now() + 2 * roundTrip;
         // Timers with different delays can fire out of order, so each takes the oldest bytes of a queue.
-        const [up, waiting, down]: Buffer[][] = [[], [], []];
+        const up: Buffer[] = [];
+        const waiting: Buffer[] = [];
+        const down: Buffer[] = [];
         let window = INITIAL_WINDOW;
         function send(): void {
             while (waiting.length > 0 && window > 0) {

@@ -100,7 +100,8 @@ async function plain(): Promise<void> {
 async function rich(): Promise<void> {
     // From here, the binding finds the same ProseMirror as Tiptap.
     cpSync(repository("web/target/module"), join(import.meta.dirname, "node_modules/thalweg"), { recursive: true });
-    const [columns, crowds] = [[], []] as [[string, RichFigures?][], [string, CrowdFigures?][]];
+    const columns: [string, RichFigures?][] = [];
+    const crowds: [string, CrowdFigures?][] = [];
     for (const size of settings.sizes) {
         for (const name of settings.columns) {
             columns.push(

@@ -98,7 +98,8 @@ async function opening(
     documents: string[],
     groups: Typist[][],
 ): Promise<Pick<RichFigures, "openingBytes" | "openingMillis">> {
-    const [times, proxies] = [[] as number[], [] as { bytes: number }[]];
+    const times = [] as number[];
+    const proxies = [] as { bytes: number }[];
     const visits: [Visit, View][] = [];
     for (const [index, document] of documents.slice(0, OPENINGS).entries()) {
         const proxy = await distantPort(service.port);
@@ -134,13 +135,13 @@ async function documents(): Promise<RichFigures> {
         Math.ceil(6 * KEYSTROKES_PER_SECOND * settings.warmUpSeconds),
         6 * KEYSTROKES_PER_SECOND,
     );
-    const [serviceBefore, before, clientBefore] = [service.cpu(), traffic(), process.cpuUsage()];
+    const serviceBefore = service.cpu();
+    const before = traffic();
+    const clientBefore = process.cpuUsage();
     const keystrokes = await type(groups, Math.ceil(KEYSTROKES_PER_SECOND * settings.seconds), KEYSTROKES_PER_SECOND);
-    const [{ user, system }, after, used] = [
-        process.cpuUsage(clientBefore),
-        traffic(),
-        service.cpuSince(serviceBefore),
-    ];
+    const { user, system } = process.cpuUsage(clientBefore);
+    const after = traffic();
+    const used = service.cpuSince(serviceBefore);
     const residentMiB = service.residentMiB();
     for (const group of groups) await verifyCarets(group, TYPISTS_PER_DOCUMENT);
     const opened = await opening(names, groups);

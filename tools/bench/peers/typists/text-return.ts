@@ -102,7 +102,8 @@ const letters = (text: string) => text.replace(/<[^>]*>/g, "").length;
 
 /** Returns the {@link FIGURES} of one round. */
 async function play({ port, address }: (typeof PRODUCTS)[number], own: number, missed: number): Promise<number[]> {
-    const [id, network] = [randomUUID(), await relay(port)];
+    const id = randomUUID();
+    const network = await relay(port);
     const hers: Visit = { port: network.port, id, name: "Ada", token: token(id, "Ada"), store: true, step: "open" };
     const bob = await open(address, { port, id, name: "Bob", token: token(id, "Bob"), store: false, step: "create" });
     const ada = await open(address, hers);

@@ -18,7 +18,8 @@ async function measure(title: string, command: Command, create: (port: number) =
     console.error(`${title} …`);
     const service = await startService(command);
     const document = await create(service.port);
-    let [acknowledged, running] = [0, true];
+    let acknowledged = 0;
+    let running = true;
     const keys = Array.from({ length: WRITERS }, (_, index) => `writer ${index}`);
     const sent = keys.map(() => 0);
     const writers = await Promise.all(
@@ -34,9 +35,12 @@ async function measure(title: string, command: Command, create: (port: number) =
     await sleep(settings.warmUpSeconds * 1000);
 
     const rates = [];
-    const [begin, serviceBefore, ownBefore] = [performance.now(), service.cpu(), process.cpuUsage()];
+    const begin = performance.now();
+    const serviceBefore = service.cpu();
+    const ownBefore = process.cpuUsage();
     for (let round = 0; round < settings.rounds; round++) {
-        const [start, before] = [performance.now(), acknowledged];
+        const start = performance.now();
+        const before = acknowledged;
         await sleep(settings.seconds * 1000);
         rates.push(((acknowledged - before) / (performance.now() - start)) * 1000);
     }

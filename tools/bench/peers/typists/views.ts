@@ -20,7 +20,8 @@ export interface ViewedPage {
 export const LIST_PATH = "/list";
 
 const MEGABITS = 20;
-const [SHORT, LONG] = [50, 250];
+const SHORT = 50;
+const LONG = 250;
 const WARM_UPS = 3;
 const CONCURRENT_VIEWS = 4;
 
@@ -86,7 +87,8 @@ async function measure(
     }
     const times = results.map((byLink) => byLink.map((views) => median(views.map(({ millis }) => millis))));
     return pages.map(({ title, id }, index) => {
-        const [[short, long], [, views]] = [times[index], results[index]];
+        const [short, long] = times[index];
+        const [, views] = results[index];
         const yjs = times[pages.findIndex((other) => other.id === id && other.product === "yjs")];
         const cells = [
             title,
@@ -125,7 +127,8 @@ export async function warmViews(
     }
     rows.push(...(await measure(pages, port, newPage, settings.views.toLocaleString("en"))));
     for (const { title, path, stored } of pages) {
-        const [page, typed] = [await newPage(), entry()];
+        const page = await newPage();
+        const typed = entry();
         await page.goto(`http://127.0.0.1:${port}${path}?entry=${typed}`);
         await page.evaluate(() => visit);
         if ((await stored()).split(`${typed}`).length !== 2)

@@ -85,7 +85,9 @@ export async function thalwegMap(port: number): Promise<MapDocument> {
             );
             sockets.push(socket);
             const emit = (...event: unknown[]) => socket.send(`42${JSON.stringify(event)}`);
-            let [clientId, reference, sent] = ["", 0, 0];
+            let clientId = "";
+            let reference = 0;
+            let sent = 0;
             const receive = (messages: Sequenced[]) => {
                 for (const message of messages) {
                     reference = message.sequenceNumber;

@@ -141,7 +141,8 @@ export class Board {
         addEventListener(
             "pointermove",
             (event) => {
-                const [x, y] = [event.pageX - start.pageX, event.pageY - start.pageY];
+                const x = event.pageX - start.pageX;
+                const y = event.pageY - start.pageY;
                 if (item.classList.contains("dragged") || Math.hypot(x, y) >= DRAG_DISTANCE) {
                     item.classList.add("dragged");
                     item.style.translate = `${x}px ${y}px`;

@@ -106,7 +106,8 @@ export class Frame<S extends ContainerSchema> {
         this.#slider.value = latency.value;
         setText(this.#millis, `${latency.value} ms`);
         this.#updates.forEach((update) => update());
-        const [own, others] = [this.#status(), unsavedBeside(tab)];
+        const own = this.#status();
+        const others = unsavedBeside(tab);
         const [state, title, detail] = own
             ? [own[0], own[1], others ? `${own[2]}; more in ${others}` : own[2]]
             : others

@@ -48,17 +48,16 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
     addEventListener("popstate", () => contractInAddress() === shownContract || location.reload());
 
     async function replace(fill: (document: string) => Promise<string>): Promise<void> {
-        const [old, address, contract] = [
-            tab,
-            new URL(location.href),
-            String(crypto.getRandomValues(new Uint32Array(1))),
-        ];
+        const old = tab;
+        const address = new URL(location.href);
+        const contract = String(crypto.getRandomValues(new Uint32Array(1)));
         const next = await openDocument(contract, fill);
         await old.save().catch((error) => {
             next.close();
             throw error;
         });
-        [tab, shownContract] = [next, contract];
+        tab = next;
+        shownContract = contract;
         old.element.replaceWith(tab.element);
         tab.shown(name);
         old.close();

@@ -33,7 +33,8 @@ async function share({ url, key, threads }: Options, content: JSONContent): Prom
     await container.connected();
     stored = () => container.synced();
     const { text } = container.initialObjects;
-    const [comments, suggestions] = [new Comments({ container, text }), new Suggestions({ container, text })];
+    const comments = new Comments({ container, text });
+    const suggestions = new Suggestions({ container, text });
     const characters = text
         .collaborative()
         .contents()

@@ -30,7 +30,8 @@ export function user(entry: string | null): void {
     globalThis.shown = () => (form ? form.article.value : document.querySelector("main")!.textContent);
     globalThis.visit = (async () => {
         if (!shown()) await binding;
-        const [visible, text] = [frame(), shown()];
+        const visible = frame();
+        const text = shown();
         if (!form) await binding;
         const typing = frame();
         if (entry && form) {
