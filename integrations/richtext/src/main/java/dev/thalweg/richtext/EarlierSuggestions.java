@@ -21,6 +21,21 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Compares an edit with the pending suggestions that its author has made before, and that the author does not see. */
+/*
+ * A program that suggests, such as an agent, gets a view without the suggestions of its earlier runs. If it runs again,
+ * it makes the same changes or better ones, and accepting both would double the words. So each stretch of the new edit,
+ * which is a group of changes that would become one suggestion, is compared with the earlier suggestions of that
+ * author.
+ *
+ * The invariant is that only that author's hidden suggestions are named, and that nothing is changed here.
+ * SuggestingText leaves out the stretches that repeat a suggestion, and declines the suggestions that are reworded or
+ * overwritten.
+ *
+ * The text is "Pay in thirty days", and Ada has suggested "sixty" for "thirty". Her new view shows "thirty". If she
+ * replaces that with "sixty" again, both have the same effect on the shown text, so `repeated` names the earlier
+ * suggestion, and nothing is stored. If she writes "ninety", she deletes the same word, so `overwritten` names it, and
+ * only "ninety" is left to decide on.
+ */
 final class EarlierSuggestions {
     /** The edits of the shown text that one suggestion stands for. */
     private static final class Effect {

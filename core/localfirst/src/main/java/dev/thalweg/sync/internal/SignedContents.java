@@ -13,6 +13,19 @@ import java.util.List;
  *
  * @param <C> the type of a change
  */
+/*
+ * The application keeps one editor, but the document below it can be exchanged. When SignedReplica learns that an
+ * author has signed two histories, it builds a new document from all entries. This class hides that from the editor's
+ * listeners, and hides from VerifiedReplica whether the document has tables or a text.
+ *
+ * The invariant is that after `report`, the editor works on the replica's current document, and has been given each
+ * merged change once. Between two calls, the changes wait in `merged`.
+ *
+ * Ada uses one key on two devices, and types "left" on one and "right" on the other. Bob receives the first entry. His
+ * document merges it, and `report` passes on the insertion of "left". The second entry proves that Ada has two
+ * histories, so his replica builds a new document with both words. `report` finds that this is not the editor's
+ * document. It moves the editor there, and passes on one change that replaces the whole text.
+ */
 public abstract class SignedContents<C> {
     /* The changes of merged entries that the editor has not reported yet. */
     final List<C> merged = new ArrayList<>();
@@ -25,10 +38,10 @@ public abstract class SignedContents<C> {
     /** See {@link Replica#storedKind}. */
     abstract String kind();
 
-    /** Returns the document. */
+    /** Returns the document on which the editor works. */
     abstract SignedDocument document();
 
-    /** Continues with a document that was built again, and returns the difference. */
+    /** Moves the editor to a document that was built again, and returns the change from the old contents to the new. */
     abstract C replace(SignedDocument rebuilt);
 
     /** See {@link Replica#contents}. */
@@ -37,7 +50,9 @@ public abstract class SignedContents<C> {
     /** Returns empty contents of the same kind and agent. */
     abstract SignedContents<C> empty();
 
-    /** Reports what has changed, given the current document of the replica. */
+    /**
+     * Passes the waiting changes to the editor, and moves it to the replica's current document if that is a new one.
+     */
     final void report(SignedDocument current) {
         if (!current.equals(document())) {
             merged.add(replace(current));

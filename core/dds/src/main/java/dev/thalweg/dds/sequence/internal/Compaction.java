@@ -4,6 +4,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Forgets the history before the window: removes tombstones, and joins runs that no longer differ. */
+/*
+ * A tombstone is needed as long as an operation can arrive whose sender still saw its units. That ends when its removal
+ * leaves the window. It stays longer if this client can undo the removal, or if a copy or an undo needs it to find its
+ * place. Only the leaves around the runs of expired edits are visited, so the work does not grow with the text.
+ *
+ * The invariant is that no view from the start of the window on changes: each has the same units at the same positions.
+ * Anchors on a tombstone move to a neighbour before it is dropped.
+ *
+ * Ada types "ab", removes "b", and types "c". That gives the runs "a" and "c" and the tombstone "b". Bob may still send
+ * an edit that counts "b". Once the minimum sequence number has passed all three edits, he cannot. Unless Ada's undo
+ * stack has these edits, the next compaction drops the tombstone, and joins the runs of one leaf to "ac".
+ */
 final class Compaction {
     /* Joining copies text, so runs are joined only up to this length. */
     private static final int MAX_JOINED = 256;

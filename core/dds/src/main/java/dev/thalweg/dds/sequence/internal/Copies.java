@@ -15,19 +15,45 @@ import org.jspecify.annotations.Nullable;
  * Links the copies that undos and restores insert to their {@link Original}s. All runs with the same units form a chain:
  * the sequenced ones in their order, and then the pending ones. They have the same length, and are split together.
  */
+/*
+ * Fluid's protocol cannot bring a removed unit back, so an undo inserts an equal one. Without a link between the two,
+ * concurrent edits of the original would stay with its tombstone, and two undos would bring the content back twice. So
+ * the insertion names its original, and each client looks up the tombstones of that name. Reconciliation uses the
+ * chains before pending edits are resubmitted. The names and the rules are in docs/specifications/undo.md.
+ *
+ * The invariant is that the sequenced state has at most one run of a chain. A sequenced copy of units that are back
+ * already joins no chain.
+ *
+ * The text is "abcde". Bob is offline, and types "y" between "b" and "c". Ada removes "bcd" with the sequence number 7,
+ * and undoes that. Her copy has the name [7, 1]: the message 7 has removed the original, which began at 1 in the state
+ * before. Bob's client finds the tombstones "b" and "cd" there, with "y" between them. It splits the copy in the same
+ * way, and puts each part behind its original in the LogicalOrder. So "y" is resubmitted between the parts, and the
+ * text is "abycde".
+ */
 public final class Copies {
-    /** Whether the edits of another client that are applied next belong to a restore. */
+    /**
+     * Whether the edits of another client that are applied next belong to a restore. The kernel sets it anew for each
+     * operation.
+     */
     public boolean restoring;
-    /** Whether another client may have sent the pending edits, so that a {@link Reconciliation} cancels none. */
+    /**
+     * Whether another client may have sent the pending edits, so that a {@link Reconciliation} cancels none. The
+     * container sets it for the one reconciliation before a rebase, and clears it afterwards.
+     */
     public boolean shared;
 
-    /** Whether a chain has changed since the last {@link Reconciliation}. */
+    /**
+     * Whether a chain or the neighbour of a pending run may have changed. Without it, a {@link Reconciliation} has
+     * nothing to do. Each reconciliation clears it, except while {@link #shared} is set, because that leaves work for
+     * the next one.
+     */
     boolean changed;
     private final Sequence sequence;
     /* The latest copy of a pending removal. A large undo has many in a row, which need not all search for it. */
     private @Nullable Stamp lastCopy;
     private Stamp lastRemoval = Stamp.OLD;
     private int lastDistance;
+    /* Whether content has returned twice, once through this client. `report` tells the user, and clears it. */
     private boolean doubled;
 
     Copies(Sequence sequence) {

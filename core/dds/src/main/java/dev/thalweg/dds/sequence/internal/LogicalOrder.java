@@ -13,6 +13,20 @@ import org.jspecify.annotations.Nullable;
  * differs in two ways: a copy is directly behind its original, and a resubmitted insertion stays where it was made. The
  * runs of the sequenced state have the same order in both.
  */
+/*
+ * The invariant, which `checkLinks` tests, is that the list has exactly the runs of the tree. Their order differs only
+ * around tombstones and pending runs. Where a sequenced insertion would break that, `check` adopts the order of the
+ * tree.
+ *
+ * The text is "abcde". Bob removes "c", and Ada removes "b". Then Bob undoes his removal, which inserts a copy of "c"
+ * at the position 1. With tombstones in brackets, Ada's client has:
+ *
+ *     tree  a  c  [b] [c]  de
+ *     list  a [b] [c]  c   de
+ *
+ * Now Ada undoes her removal. In the tree, her tombstone is behind the copy, which would give "acbde". In the list, the
+ * nearest shown run before it is "a". So `position` returns 1, and the text is "abcde" again.
+ */
 final class LogicalOrder {
     /** The number of adjacent tombstones that are kept or searched next to a run. It limits the work for one edit. */
     static final int REACH = Original.MAX_NEIGHBOURS;

@@ -7,6 +7,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Expresses edits in a later state than the one in which they were made, for resubmission and for summaries. */
+/*
+ * The positions of an edit are valid only in the view in which it was made, but its stamp knows the runs that it has
+ * changed. So the old positions are not transformed. The new ones are those of these runs in the later view. Others may
+ * have inserted between the runs or removed some, so one edit can become several, or none.
+ *
+ * The invariant is that the resulting edits are in order from right to left, so that none changes the positions of the
+ * next.
+ *
+ * The text is "abcde", and Ada removes the range from 1 to 4 while she is offline. Bob inserts "x" at 2, which gives
+ * "abxcde". When Ada reconnects, her stamp has the runs "b" and "cd". She sends a removal from 3 to 5, and then one
+ * from 1 to 2. The text is "axe": Bob's letter, which she had not seen, stays.
+ */
 final class Rewriting {
     private Rewriting() {}
 

@@ -4,6 +4,23 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A B+ tree of the runs of a sequence. It converts between positions and runs in logarithmic time, in any view. */
+/*
+ * The leaves have the runs in their order, including tombstones and pending insertions. The invariant, which `check`
+ * tests, is that each node has the sums of its items by the three measures of Item. A position is found by descending
+ * along these sums, and the position of a run by climbing.
+ *
+ * The text was "abcde". Bob's removal of "bc" has the sequence number 7, and Ada's "x" at the end is pending. Her tree
+ * has these runs:
+ *
+ *     run        a  bc  de  x  sum
+ *     shown      1   0   2  1    4
+ *     live       1   0   2  0    3
+ *     sequenced  1   2   2  0    5
+ *
+ * For Ada, the position 3 is "x". In the operation of a third client with the reference sequence number 6, it is "d",
+ * because that view has "bc" and lacks "x". No sum fits such a view. But a subtree without an insertion or removal
+ * after 6 has its `live` units there, so only the other subtrees are measured, and Node caches their lengths.
+ */
 final class RunTree {
     private final int capacity;
     Node root;

@@ -17,6 +17,19 @@ import org.jspecify.annotations.Nullable;
  * the same list, with stamps behind all sequenced ones. When one is acknowledged, it is read like any other edit, so
  * that the sequenced state depends only on the log.
  */
+/*
+ * There is one list of runs for all states. Each run has the stamps of the edits that have inserted and removed it, and
+ * a view is a filter on these stamps. So no operation is transformed: its positions are counted among the runs that its
+ * sender saw. The invariant is that all clients have the units of the sequenced state in the same order, whatever they
+ * have pending.
+ *
+ * The text is "[]". Ada inserts "one" at 1, and Bob concurrently inserts "two " at 1. Ada's edit is sequenced first.
+ *
+ * Ada's client reads Bob's edit in a view without "one". There, the unit before it is "[", so it goes directly behind
+ * that, and the text is "[two one]". Bob's client receives Ada's edit while "two " is pending behind "[". His insertion
+ * will be sequenced later, and will then go directly behind "[" for everybody. So `place` puts "one" behind it, and he
+ * has "[two one]", too.
+ */
 public final class Sequence {
     /** The usual size of the tree's nodes. */
     public static final int NODE_CAPACITY = 16;
@@ -51,7 +64,10 @@ public final class Sequence {
     /** Called when a pending obliterate hides the insertion of another client. */
     public Runnable hiddenInsertion = () -> {};
     SequenceObserver observer;
-    /** Whether the observer is not told of changes, because they cancel out. */
+    /**
+     * Whether the observer is not told of changes, because they cancel out. A {@link Reconciliation} sets it while it
+     * replaces one copy, and clears it afterwards.
+     */
     boolean muted;
     private final Positions positions = new Positions(this);
     private final Selection selection;

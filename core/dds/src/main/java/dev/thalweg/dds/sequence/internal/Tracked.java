@@ -10,6 +10,15 @@ import org.jspecify.annotations.Nullable;
  * The units that an edit of this client has changed, kept so that the edit can be reverted. Their tombstones stay in
  * the sequence until the set is released.
  */
+/*
+ * An undo stores no positions, because each later edit would change them. It tags the runs instead, and finds their
+ * positions when it is needed. The invariant is that the set has all units of the edit until it is released: both parts
+ * of a split run keep the tag, and Compaction neither drops nor joins a tagged run. When an undo brings back a removed
+ * run, the copy gets the tags of its insertion and annotations, so that these can be undone next.
+ *
+ * The text is "abcde". Ada removes "bcd", while Bob types "x" behind "b". The text is "axe", and Ada's set has the two
+ * tombstones "b" and "cd". `revert` inserts a copy of each at its place in the LogicalOrder, which gives "abxcde".
+ */
 public final class Tracked extends RunSet {
     /** The membership of a run in a set, with its properties before and after the edit. An immutable list. */
     record Tag(Tracked set, JsonObject before, JsonObject after, @Nullable Tag next) {}

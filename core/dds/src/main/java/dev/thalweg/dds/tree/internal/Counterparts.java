@@ -14,6 +14,20 @@ import org.jspecify.annotations.Nullable;
  * Gives the pending edits of removed nodes to the nodes that another client has put into the document with the same
  * identifiers, and drops the pending undos that would bring the removed ones back as well. The forest shows the trunk.
  */
+/*
+ * A pending commit refers to nodes, not to identifiers. If its node has been removed and a copy inserted, the commit
+ * would edit a node that nobody sees. So before the pending commits are resubmitted, their steps are given the
+ * counterpart of each removed node. That is the node in the document with the same type and identifier. A node without
+ * an identifier is found in the counterpart of its parent: by its key, or by its index if the arrays have the same size
+ * and the element is unchanged. The rules are in docs/specifications/undo.md.
+ *
+ * The invariant is that only the pending commits change: the forest shows the same trunk afterwards. An edit inside a
+ * node whose return is dropped either goes to a counterpart, or its commit gets a refusal and returns to its author.
+ *
+ * Ada is offline, and sets the title of the card "c1" to "Paint". Bob removes the card, and then restores the earlier
+ * version, which inserts a copy with the identifier "c1". When Ada reconnects, her step writes to a slot of the removed
+ * card. `adapt` replaces that with the slot "title" of the copy, and everybody sees "Paint".
+ */
 final class Counterparts {
     private static final String NO_COUNTERPART = "another client has brought back the same node with other elements";
 
@@ -23,11 +37,16 @@ final class Counterparts {
     private final Restores restores;
     /* The nodes in the document by their identities. */
     private final Map<String, Node> present;
+    /* The counterparts that have been looked for, with null for a node that has none. */
     private final Map<Node, @Nullable Node> nodes = new HashMap<>();
+    /* The cells that take the place of others in the pending commits, by the replaced ones. */
     private final Map<Cell, Cell> cells = new HashMap<>();
     /* The removed nodes that no pending undo brings back any more. */
     private final Set<Node> dropped = new HashSet<>();
-    /* The counterparts of those that the user has edited. The undo of a restore must not remove them with these edits. */
+    /*
+     * The counterparts of the dropped nodes that the user has edited. The undo of a restore must not remove them with
+     * these edits.
+     */
     private final Set<@Nullable Node> kept = new HashSet<>();
     /* See Commit.copied. */
     private final Map<Node, @Nullable Place> copied;

@@ -20,11 +20,24 @@ import org.jspecify.annotations.Nullable;
  * Keeps this client from bringing a removed node back next to a copy with the same identifier, such as a restore makes.
  * The cost follows the nodes that others have inserted or moved, and not the size of the tree.
  */
+/*
+ * An undo brings back the removed node itself, but a restore or another client can only insert a new node with the same
+ * identifier. The merge rules know nothing of identifiers, and would keep both. The type and the identifier of a node
+ * are its identity here. The rules are in docs/specifications/undo.md.
+ *
+ * A copy can only be in what others have put into the tree. The invariant is that `arrived` has these nodes for as long
+ * as this client has something to undo or to send, so nothing else is searched for copies.
+ *
+ * The shelf "top" has the jars "salt" and "rice", and Ada removes it. Bob adds a new jar with the identifier "rice" to
+ * the shelf "low", and Ada's client notes its arrival. When she undoes the removal, `among` finds that identity both in
+ * the returning shelf and in the arrived jar. So "top" returns with "salt" only. If she had undone it before Bob's
+ * commit arrived, Counterparts would do the same to her pending undo.
+ */
 final class Duplicates {
     private static final int MIN_GARBAGE = 64;
 
     final Overwrites overwrites = new Overwrites();
-    /** For the removed nodes whose redo has merged them into those of another client, these. */
+    /** The nodes of other clients into which a redo has merged removed nodes, by the removed ones. */
     final Map<Node, @Nullable Node> merged = new HashMap<>();
     private final Timeline timeline;
     private final Forest forest;
@@ -36,7 +49,10 @@ final class Duplicates {
     /* The nodes that undos of this client have brought back. The undo of a restore can do the same for their copies. */
     private final Set<Node> revived = new HashSet<>();
     private int survivors;
-    /** Whether nodes have arrived or left while commits were pending, since these were last given their {@link Counterparts}. */
+    /**
+     * Whether the pending commits may need {@link Counterparts}, for example because nodes have arrived or left since
+     * they were made. It spares most resubmissions that search. {@link TreeKernel#reconcile} clears it.
+     */
     boolean due;
 
     Duplicates(Timeline timeline, Retention retention) {

@@ -9,6 +9,17 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the undos that {@linkplain Commit#yields yield} from replacing what other clients have written to a slot. */
+/*
+ * The undo of a write is another write, and the last write to a slot wins. So an undo would replace a newer value that
+ * its user may never have seen. The invariant is that a yielding undo writes only if the slot still has what its user
+ * has built on: the same node without an edit of another client inside it, or another node with equal content. The
+ * exceptions are in docs/specifications/undo.md. `editedAt` tells of edits inside a node without comparing it, because
+ * each commit of another client marks all ancestors of what it edits.
+ *
+ * A field has the value "first". Ada writes "one" and then "two", goes offline, and undoes both. Meanwhile, Bob writes
+ * "theirs". Before her undos are resubmitted, `adapt` finds "theirs" in the slot where the first of them has assumed
+ * "two". It drops the steps of both, and the field keeps "theirs".
+ */
 final class Overwrites {
     /** A slot with pending writes. */
     private static final class Written {

@@ -45,7 +45,7 @@ final class Parents {
 
     /** The elements whose steps would take back what another user has done. */
     final List<Path> late = new ArrayList<>();
-    /** Those whose steps were meant to leave them in a parent that they no longer have. */
+    /** The elements whose steps were meant to leave them in a parent that they no longer have. */
     final List<Path> leftOut = new ArrayList<>();
     /** Whether another user has taken any element elsewhere, so that its author's further steps can decide. */
     boolean overtaken;

@@ -16,14 +16,29 @@ import org.jspecify.annotations.Nullable;
  * applying others, which takes time in proportion to the concurrent commits, and none if there are none. It stays in a
  * view until another one is needed.
  */
+/*
+ * The invariant is that the forest has the trunk before `applied`, and on top of that the commits of `overlay`. Each
+ * applied commit has a log of what it has changed, and commits are reverted only in the opposite order. So no caller
+ * may assume a view: it asks for the one that it needs, which costs nothing if the forest shows it already.
+ *
+ * The tree is [["a"], []]. Ada moves the first list into the second, and her commit is pending. Then Bob's commit
+ * arrives, which adds "b" to the list at the index 0. In Ada's view, that index now means the other list. So `show`
+ * reverts her commit, and Bob's is read in the state that he saw, where the index becomes the node ["a"]. `receive`
+ * adds it to the trunk. `showOwn` then applies Ada's commit again, which moves the same node, and she sees [[["a",
+ * "b"]]].
+ */
 final class Timeline {
     final Forest forest;
     final Revisions revisions;
     /** This client's unacknowledged commits, oldest first. */
     final ArrayDeque<Commit> pending = new ArrayDeque<>();
-    /** Whether a pending commit may be {@linkplain Commit#fragile fragile}. */
+    /**
+     * Whether a pending commit may be {@linkplain Commit#fragile fragile}. Without it, only a change of the schema
+     * makes {@link #receive} look at the pending commits. That method clears it when it finds that each fragile one has
+     * been overtaken or dropped.
+     */
     boolean fragilePending;
-    /** Set when a pending commit is dropped. */
+    /** Whether a pending commit has been dropped, so that {@link Repetition} must look for it. That class clears it. */
     boolean pendingDropped;
     /** Includes the nodes into which pending commits put content, or null if they have to be found again. */
     @Nullable

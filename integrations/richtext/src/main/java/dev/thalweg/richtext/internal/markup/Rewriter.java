@@ -10,17 +10,32 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tags the {@link TemplateSyntax} of the whole column
  */
+/*
+ * The column is the HTML in the application's database, which can have markup that the editor does not know. An export
+ * is the editor's text as standard HTML, and a burst is one edit of a client. Storing the export would lose that
+ * markup. So the column is matched with the export after the burst, and written again: what has stayed comes from the
+ * column, and what is new from the export. package-info.java describes the steps.
+ *
+ * The matching is a guess, so nothing relies on it. The invariant is that the column of each result has been parsed,
+ * and has the same content as the export `after`. A result can still damage a template tag, which it then names.
+ *
+ * Ada types an "e" behind "on". Her editor knows neither the class nor the span:
+ *
+ *     column  <P class='a'>It is <SPAN id=b>on</SPAN></P>
+ *     after   <p>It is one</p>
+ *     result  <P class='a'>It is <SPAN id=b>one</SPAN></P>
+ */
 record Rewriter(ColumnFormat format, Pattern tags, DeletedBlocks deleted) {
     record Result(ParsedHtml column, ParsedHtml export, @Nullable BrokenTag brokenTag) {}
 
-    /** For a column that has the content already. */
+    /** Returns a column as it is, if it has the content of the export already. */
     @Nullable
     Result unchanged(ParsedHtml column, String unusedBefore, String after) {
         ParsedHtml export = new ParsedHtml(after, format);
         return Equivalence.holds(column, export) ? new Result(column, export, null) : null;
     }
 
-    /** For a column that still has the pasted content where it was cut. */
+    /** Applies a paste to a column that still has the pasted content where it was cut, by moving its elements. */
     @Nullable
     Result paste(ParsedHtml column, String before, String after) {
         if (!ColumnLimits.canMove(column.source.html, after)) {
@@ -32,6 +47,10 @@ record Rewriter(ColumnFormat format, Pattern tags, DeletedBlocks deleted) {
         return moved == null ? null : edit(moved, before, after);
     }
 
+    /**
+     * Applies any burst. It first tries to move the elements whose content now stands elsewhere, so that they keep
+     * their markup. If that fails or damages a template tag, it writes the burst without moves.
+     */
     @Nullable
     Result edit(ParsedHtml column, String before, String after) {
         if (Safety.isAmbiguous(column.source.document)) {

@@ -17,15 +17,34 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the styles for a redline, and the properties that give its runs their marks. */
+/*
+ * A run in the other side's file has many properties that our text knows nothing about, such as small capitals or a
+ * language. It also inherits properties from its styles. Writing the run anew from our marks would lose the former and
+ * ignore the latter. So `run` starts with the file's properties, reads them as an import would, and changes only the
+ * properties that give another mark than the wanted one. It first removes such a property, and writes a value only if
+ * the styles then still give the wrong mark.
+ *
+ * The invariant is that a property which stands for no mark stays as it is. The exceptions are tracked changes, hidden
+ * text, and the character styles of code and links.
+ *
+ * Bob's file has the word "Kosten" in bold small capitals, and Ada makes it no longer bold:
+ *
+ *     file    <w:b/><w:smallCaps/><w:lang w:val="de-CH"/>
+ *     result  <w:smallCaps/><w:lang w:val="de-CH"/>
+ *
+ * If a character style had made the word bold, there would be nothing to remove, and the result would get <w:b
+ * w:val="0"/>.
+ */
 final class RedlineStyles {
     /* The value that switches off each property that stands for a mark. */
     private static final Map<String, String> OFF = Map.of("b", "0", "i", "0", "strike", "0", "u", "none", "color",
             "auto", "highlight", "none", "vertAlign", "baseline", "shd", "nil", "sz", "20", "rFonts", "");
-    /* What belongs to a property, and changes with it. */
+    /* The property that changes together with another one, such as bold for complex scripts with bold. */
     private static final Map<String, String> TWINS = Map.of("b", "bCs", "i", "iCs", "sz", "szCs", "strike", "dstrike");
 
     private final StyleSheet styles;
     private final PatchedPackage file;
+    /* The file's ids of the styles that have been asked for, by their ids in our styles.xml. */
     private final Map<String, String> ids = new HashMap<>();
 
     RedlineStyles(StyleSheet styles, PatchedPackage file) {
@@ -122,6 +141,10 @@ final class RedlineStyles {
                 ? neighbour.copy().without("rStyle") : neighbour;
     }
 
+    /*
+     * Returns whether an import would read the wanted value of one property from a run. A mark counts only where it
+     * differs from `usual`, the properties that all text at that place has.
+     */
     private boolean has(Node run, Style style, Element usual, Node wanted, String name) {
         JsonObject marks = Marks.read(styles.run(element(run), style), usual);
         // The text lacks a light colour on a dark cell, and has white for the automatic one on a dark shading.
@@ -130,6 +153,7 @@ final class RedlineStyles {
                 .anyMatch((wanted.child(name).toString() + wanted.has(name))::equals);
     }
 
+    /* Returns the property that takes a mark away: the one that is usual at that place, or else one that is off. */
     private static Node usual(Element usual, String name) {
         if (!usual.exists()) {
             return name.equals("rFonts") ? Node.of(name, "ascii", "Times New Roman", "hAnsi", "Times New Roman")

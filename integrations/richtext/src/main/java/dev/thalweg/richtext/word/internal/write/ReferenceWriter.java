@@ -24,6 +24,24 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the references of an export as fields with bookmarks, and its notes as footnotes and endnotes. */
+/*
+ * In our text, a reference is an embed with the id of a clause or a note. In Word, it is a field with the name of a
+ * bookmark, and the bookmark encloses the target. A reference can stand behind its target, so `prepare` reads all
+ * blocks before the first is written. It names the bookmarks, numbers the notes, and chooses one place for each id that
+ * occurs several times. The embeds and their attributes are in docs/specifications/numbering.md.
+ *
+ * The invariant is that each bookmark is written at most once, and a field only if the text has its target. For any
+ * other reference, `instruction` returns null, and the caller writes the label as ordinary words.
+ *
+ * Ada refers to the clause with the id "rent". Behind that, Bob adds the footnote "n8", and later repeats its embed:
+ *
+ *     the clause        its content, inside the bookmark _Ref900000000
+ *     Ada's reference   a field with the instruction REF _Ref900000000 \w \h
+ *     the first embed   <w:footnoteReference w:id="1"/>, inside the bookmark _Ref900000001
+ *     the second embed  a field with the instruction NOTEREF _Ref900000001 \h
+ *
+ * The blocks of the note are collected in its `body`, and `write` puts them into footnotes.xml.
+ */
 final class ReferenceWriter {
     private static final int FIRST_BOOKMARK = 900_000_000;
 
@@ -36,10 +54,15 @@ final class ReferenceWriter {
 
     private final FlatText text;
     private final IntSupplier annotations;
+    /* The notes by their ids, in the order of their numbers. */
     private final Map<String, Note> notes = new LinkedHashMap<>();
+    /* The names of the bookmarks, by the ids of the clauses and notes that something refers to. */
     private final Map<String, String> bookmarks = new HashMap<>();
-    /* The starts of the clauses that references name. Of those with one id, it is the first that is not struck. */
+    /*
+     * The positions of the clauses by their ids. Of several clauses with one id, the first that is not struck counts.
+     */
     private final Map<String, Integer> targets = new HashMap<>();
+    /* The ids of the notes whose first paragraph has been written. Only that one begins with the note's number. */
     private final Set<String> labelled = new HashSet<>();
 
     /** @param annotations returns the ids of bookmarks */

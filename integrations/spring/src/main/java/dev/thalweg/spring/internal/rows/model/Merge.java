@@ -22,8 +22,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies an edit to the rows that the database has now, and lists what must be written for that. */
 /*
- * This is a three-way merge of the document before the edit, the document after it, and the stored rows. What the rows
- * already have is skipped, because a client repeats an edit that was written but not stored in the document.
+ * This is a three-way merge of the document before the edit, the document after it, and the stored rows. Other code can
+ * have changed the rows since the document got them. What the rows already have is skipped, because a client repeats an
+ * edit that was written but not stored in the document. The steps of a write are in
+ * docs/specifications/linked-documents.md.
+ *
+ * The invariant is that an edit overwrites or deletes only what the document had before it. Otherwise the constructor
+ * rejects the whole edit, of which nothing has been written by then. Sets are merged by their elements instead, and
+ * TextColumns decides on texts.
+ *
+ * The document has the city "Oldtown", and Ada changes it to "Newtown". The result depends on the column:
+ *
+ *     "Oldtown"  the cell is added to `updates`
+ *     "Newtown"  nothing is written, and the edit is accepted
+ *     "Jobtown"  a job has changed it, so the edit is rejected with the code row-changed
  */
 public final class Merge {
     /** A row with the parent that it has left. */

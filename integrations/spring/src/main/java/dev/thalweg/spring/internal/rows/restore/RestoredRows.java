@@ -19,6 +19,20 @@ import org.jspecify.annotations.Nullable;
  * The rows that a form has after a restore: those of the earlier version, except for what must stay as it is. No obstacle
  * stops the rest. {@link Difference} and {@link Merge} check the result like any other edit.
  */
+/*
+ * The earlier version cannot simply be written back. The record may have had other fields then, a column may be
+ * read-only, and a row may be one that must not be deleted or inserted again. One such value would get the whole edit
+ * rejected. So the constructor first decides on the values of each earlier row, and on whether a deleted one returns.
+ * It then builds the result from the root downwards. What stays for which reason is in
+ * docs/reference/linked-restores.md.
+ *
+ * The invariant is that what is selected but cannot be restored keeps its present state, and is listed in `omitted`.
+ * Only `ownerOf` decides on the parent of a row, so a row that has moved since is in exactly one list.
+ *
+ * In the earlier version, a product has the name "Pump" and no note. A later release requires the note, and a migration
+ * has set it to "none". Bob renames the product to "Slip", and Ada restores the version. `root` has the name "Pump" and
+ * the note "none". `omitted` has the field note, which was empty then and is required now.
+ */
 final class RestoredRows {
     final Row root;
     final List<Omission> omitted = new ArrayList<>();
