@@ -17,7 +17,7 @@ final class FilteredLists {
     private static final String SPACES = "span[style~=(?i)font:\\s*7(\\.0)?pt]";
     private static final Pattern MARGIN = Pattern.compile("margin-left:\\s*(\\d{0,5}\\.?\\d{1,5})(in|cm|mm|pt)");
     private static final Map<String, Double> POINTS = Map.of("in", 72.0, "cm", 28.35, "mm", 2.835, "pt", 1.0);
-    /* That of the style "List Paragraph", in points. */
+    /* The margin of the style "List Paragraph", in points. */
     private static final long DEFAULT_MARGIN = 36;
     private static final int MAX_LABEL = 20;
     private static final int MAX_LEVEL = 9;

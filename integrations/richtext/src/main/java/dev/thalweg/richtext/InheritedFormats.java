@@ -91,7 +91,7 @@ final class InheritedFormats {
         return planned.with(Attributes.changed(layout, planned.marker));
     }
 
-    /* That of most characters, since a block can begin with a heading and end with a remark. */
+    /* Returns the font of most characters, since a block can begin with a heading and end with a remark. */
     private static JsonObject mainFont(Block block) {
         Map<JsonObject, Integer> lengths = new LinkedHashMap<>();
         block.runs.forEach(run -> lengths.merge(font(run), run.text().length(), Integer::sum));

@@ -34,7 +34,7 @@ final class Input {
     /** The containers of the next block. */
     final List<Container> path = new ArrayList<>();
     final Set<Omission> omissions = new LinkedHashSet<>();
-    /** Those of them that are images, or words that the input shows. */
+    /** The omissions that are images, or words that the input shows. */
     final Set<Omission> losses = new LinkedHashSet<>();
     /** The length of the images that the input embeds. */
     long images;

@@ -38,9 +38,9 @@ final class SuggestingText extends TextView implements Reviewing {
     private final SharedString string;
     /* The ids of the suggestions that this view has made or repeated, which it shows and edits directly. */
     private final Set<String> own = new HashSet<>();
-    /* Those of others that it shows. */
+    /* The ids of other authors' suggestions that it shows. */
     private final Set<String> accepted;
-    /* Those that it shows because it has countered them. */
+    /* The ids of the suggestions that it shows because it has countered them. */
     private final Set<String> countered = new HashSet<>();
     private final Supplier<String> ids;
     private final boolean counters;

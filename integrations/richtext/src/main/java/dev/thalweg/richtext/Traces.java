@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells {@link HtmlWriter} what has happened to the runs and blocks that were read from a {@link TrackedText}. */
 final class Traces {
-    /** Those of a text without changes. */
+    /** The traces of a text without changes. */
     static final Traces NONE = new Traces(List.of());
 
     private final TreeMap<Integer, Piece> byPosition = new TreeMap<>();

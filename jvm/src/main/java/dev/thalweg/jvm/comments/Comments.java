@@ -379,7 +379,7 @@ public final class Comments {
         map.set(key, ((JsonObject) stored).with("body", JsonValue.of(body)).with("edited", now()));
     }
 
-    /* Those that the text no longer has may have been erased, and must not be stored again. */
+    /* Surroundings that the text no longer has may have been erased, and must not be stored again. */
     private boolean hasSurroundings(String threadId, Quotation quotation) {
         return quotation.around() != null && text(quotation).filter(text -> {
             // The words are usually at their anchor.

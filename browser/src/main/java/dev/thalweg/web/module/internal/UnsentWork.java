@@ -62,7 +62,7 @@ final class UnsentWork {
         if (container.attachState() != AttachState.ATTACHED) {
             return null;
         }
-        // Those of a container that an error has closed are among the unsent edits.
+        // The pending edits of a container that an error has closed are among the unsent edits.
         if (!pendingTold && (listeners.isUntold() || !container.disposed() && hasPendingEdits())) {
             return Failure.permanent(0, "document " + container.documentId()
                     + " was closed with edits that the service has not acknowledged");

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Has the {@link EditContext} of one data structure while an edit is made, and connects that edit to undo. */
 public final class CurrentEdit {
-    /** That of the undo manager which records the edits. */
+    /** The subscription of the undo manager that records the edits. */
     public @Nullable Subscription recording;
     private @Nullable Object call;
     private EditContext context = EditContext.ORDINARY;

@@ -20,7 +20,7 @@ public final class Marks {
     /** The code with which the operation is returned. Only stores have it. */
     public static final String LATE = "late";
 
-    /** Those of a form's write. */
+    /** The marks of a form's write. */
     public static final JsonObject OF_FORM = JsonObject.of(FORM, JsonValue.of(true));
 
     private Marks() {}

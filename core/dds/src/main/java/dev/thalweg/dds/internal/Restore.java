@@ -27,7 +27,7 @@ public final class Restore {
     final int from;
     /** The last sequence number that it has seen. */
     public final int to;
-    /** That of its first operation on the data structure. */
+    /** The sequence number of its first operation on the data structure. */
     final int sequenceNumber;
     /** The newest edit that undoes or redoes it. */
     @Nullable

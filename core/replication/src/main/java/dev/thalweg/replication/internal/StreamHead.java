@@ -15,7 +15,7 @@ final class StreamHead {
     private static final int FORMAT = 1;
     private static final int WITH_TAIL = 2;
 
-    /** That of the value from which this was read; empty if there was none. */
+    /** The stamp of the value from which this was read; empty if there was none. */
     String stamp = "";
     /** Empty after a deletion. */
     String name = "";

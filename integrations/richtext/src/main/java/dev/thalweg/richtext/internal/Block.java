@@ -38,7 +38,7 @@ public final class Block {
     public boolean displaced;
     /** Whether it lacks a delimiter, and {@link CellKeys} has placed it. */
     public boolean inferred;
-    /** Those of the text that the block was read from. */
+    /** The labels of the text that the block was read from. */
     public ComputedLabels labels = ComputedLabels.NONE;
 
     public Block(Schema schema, JsonObject marker, List<Container> path) {

@@ -223,7 +223,7 @@ final class SessionLogins extends OncePerRequestFilter
     private static final class WatchedRequest extends HttpServletRequestWrapper {
         final Map<String, String> seen = new ConcurrentHashMap<>();
         volatile boolean hadSession;
-        /* That of the latest session. Unlike its id, this time changes only if the session is replaced. */
+        /* When the latest session was created. Unlike its id, this time changes only if the session is replaced. */
         volatile long created;
         volatile @Nullable StoredLogin stored;
 

@@ -92,7 +92,7 @@ final class StaleCookieFilter extends OncePerRequestFilter implements Applicatio
             super(request);
         }
 
-        /* Those that a later login has set have other values. */
+        /* The cookies that a later login has set have other values. */
         @Override
         public Cookie @Nullable [] getCookies() {
             Cookie[] cookies = super.getCookies();

@@ -40,7 +40,7 @@ final class KotlinProperties {
                 accessors.add(type.getDeclaredMethod("component" + (accessors.size() + 1)));
             }
         } catch (NoSuchMethodException last) {
-            // That of a value class has a suffix. Leaving it out would store only the properties before it.
+            // The accessor of a value class has a suffix. Leaving it out would store only the properties before it.
             String next = "component" + (accessors.size() + 1);
             if (Stream.of(type.getDeclaredMethods()).anyMatch(method -> method.getName().startsWith(next))) {
                 throw new IllegalArgumentException("property " + (accessors.size() + 1) + " of " + type.getName()

@@ -28,9 +28,9 @@ public record Revocation(Target target, Cause cause, long time, long revision) {
 
     /** Why tokens are invalid. */
     public enum Cause {
-        /** All are rejected with status 403. */
+        /** All tokens are rejected with status 403. */
         REVOKED,
-        /** Those that allow writing are rejected with status 401, after which clients request a new one. */
+        /** The tokens that allow writing are rejected with status 401, after which clients request a new one. */
         DEMOTED,
         /** The same for those of the accounts that allow only reading. */
         PROMOTED

@@ -18,7 +18,7 @@ import java.util.Map;
 public final class RecentMessages implements ServerMonitor {
     private final int perDocument;
     private final long maxCharacters;
-    /* Those that were used last are at the end. */
+    /* The documents that were used last are at the end. */
     private final Map<DocumentKey, ArrayDeque<LoggedMessage>> documents = new LinkedHashMap<>(16, 0.75f, true);
     private long characters;
 

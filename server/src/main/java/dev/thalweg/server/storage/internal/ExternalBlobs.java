@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * those of a store without a bucket.
  */
 public interface ExternalBlobs {
-    /** Those of a store that keeps all bytes itself. */
+    /** The external blobs of a store that keeps all bytes itself. */
     ExternalBlobs NONE = new ExternalBlobs() {};
 
     /** For requests that wait for the bucket, so that they occupy none of the threads that open documents. */

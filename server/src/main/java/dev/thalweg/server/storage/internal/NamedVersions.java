@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public record NamedVersions(@Nullable String commit, List<String> earlier, List<NamedVersion> all) {
     /** The name of the ref. Clients can set only refs that begin with {@code wished/}. */
     public static final String REF = "named/versions";
-    /** Those of a new document. */
+    /** The named versions of a new document. */
     public static final NamedVersions NONE = new NamedVersions(null, List.of(), List.of());
     private static final int FORMAT = 1;
     private static final int EARLIER = 100;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * document, and every store, backup and copy has it.
  */
 public record StoredLock(int at, List<String> except) {
-    /** That of a document that is not locked. */
+    /** The state of a document that is not locked. */
     public static final StoredLock NONE = new StoredLock(-1, List.of());
     private static final String AT = "lockedAt";
     private static final String EXCEPT = "lockedExcept";

@@ -166,7 +166,7 @@ public final class Repair {
         }
     }
 
-    /* Those of the summaries that were left out would make every later backup fail. */
+    /* The damaged objects of the summaries that were left out would make every later backup fail. */
     private void deleteUnusedDamagedObjects() throws StoreException, ProtocolException {
         if (damagedObjects.isEmpty()) {
             return;

@@ -138,7 +138,7 @@ final class DocumentEvents implements ServerMonitor {
                 tracked.creatingSince = clock.getAsLong();
                 ReportedState initial = new ReportedState(document, true, 0, 0, 0, null);
                 if (!states.claim(initial).equals(initial)) {
-                    // That of a deleted document with the same id.
+                    // The stored state is that of a deleted document with the same id.
                     states.report(List.of(new Change(initial, List.of())), tracked.creatingSince);
                 }
                 tracked.reported = initial;

@@ -80,7 +80,7 @@ final class NewRows {
     private final Executor executor;
     private final Collection<Check> unchecked = ConcurrentHashMap.newKeySet();
     private final Queue<Check> committed = new ConcurrentLinkedQueue<>();
-    /* Those that have failed stay, and are repeated before their document is opened. */
+    /* The moves that have failed stay, and are repeated before their document is opened. */
     private final Map<DocumentKey, Move> moves = new ConcurrentHashMap<>();
     private final AtomicBoolean checking = new AtomicBoolean();
     private final AtomicBoolean warnedOfTenants = new AtomicBoolean();

@@ -162,7 +162,10 @@ public record UnusedAttachments(Replicas replicas, ManagedStore store, DocumentK
         return ids;
     }
 
-    /* Those that nothing referred to at that time, and no operation since. None if the history begins later. */
+    /*
+     * Returns the attachments that nothing referred to at that time, and no operation since. None if the history begins
+     * later.
+     */
     private Set<String> unusedSince(double time) throws StoreException, ProtocolException {
         Versions summaries = Versions.of(store, key);
         Version base = summaries.next();

@@ -19,7 +19,7 @@ public final class Deflated {
     /* RFC 1952: no name, no time, and an unknown operating system. */
     private static final byte[] HEADER = {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff};
     private static final byte[] EMPTY_FINAL_BLOCK = {3, 0};
-    /* That of CRC-32. As in a checksum, the highest bit is the coefficient of 1. */
+    /* The polynomial of CRC-32. As in a checksum, the highest bit is the coefficient of 1. */
     private static final int POLYNOMIAL = 0xedb88320;
     private static final int X_TO_THE_8 = 1 << 23;
 

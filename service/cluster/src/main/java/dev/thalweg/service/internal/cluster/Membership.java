@@ -85,7 +85,7 @@ final class Membership implements AutoCloseable {
     private @Nullable CompletableFuture<Cluster> started;
     private @Nullable Encryption encryption;
     private List<NodeTable.Row> rows = List.of();
-    /* Those of the rows that this node has seen being renewed. */
+    /* The rows that this node has seen being renewed. */
     private List<NodeTable.Row> running = List.of();
     private boolean registered;
     /* Whether another cluster may have stored edits since this node has loaded its documents. */

@@ -51,7 +51,7 @@ public final class ChangeList {
     }
 
     private final List<Entry> entries = new ArrayList<>();
-    /* Those that the next span can continue. */
+    /* The entries that the next span can continue. */
     private final Map<Key, Entry> open = new HashMap<>();
     /* Tells the sides, if they matter. */
     private final @Nullable PlainFile file;

@@ -23,7 +23,7 @@ public final class PackageWriter {
     private final ZipOutputStream zip;
     private final StringBuilder types = new StringBuilder();
     private final Map<String, StringBuilder> relationships = new TreeMap<>();
-    /* Those of the text to links and pictures. */
+    /* The relationships of the text to links and pictures. */
     private final Map<String, PackageReader.Relationship> shareable = new HashMap<>();
     private int ids;
 

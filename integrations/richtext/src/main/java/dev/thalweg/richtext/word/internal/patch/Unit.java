@@ -45,7 +45,7 @@ public sealed class Unit {
     /** A unit with others in it. A field for these would make each character a quarter larger. */
     public static final class Parent extends Unit {
         private final List<Unit> children;
-        /** Those of a table. */
+        /** The columns, if the unit is a table. */
         public @Nullable Columns columns;
 
         public Parent(Traits traits, List<Unit> children) {

@@ -53,7 +53,10 @@ final class Alignment {
     final int[] matching;
     /** The ids of the columns that only one of two matched rows has. */
     final Set<String> unmatchedColumns = new HashSet<>();
-    /* Those of the second text for those of the first. Empty cells would match differently in each row. */
+    /*
+     * The ids of the second text's columns, by those of the first text's. Empty cells would match differently in each
+     * row.
+     */
     private final Map<String, String> columns = new HashMap<>();
 
     Alignment(FlatText one, FlatText other) {

@@ -36,7 +36,7 @@ public final class Proposal {
     /** Applies the differences between two sets of attributes. */
     record Format(int from, int to, JsonObject before, JsonObject after) implements Step {}
 
-    /** That of its tracked part, or null if nothing of it was tracked. */
+    /** The tag of its tracked part, or null if nothing of it was tracked. */
     @Nullable
     JsonObject tag;
     final List<Step> steps = new ArrayList<>();

@@ -185,7 +185,7 @@ final class EntityConstraints {
         return violations.stream();
     }
 
-    /* Those of constraints on a class, on a method with @AssertTrue, and on some lists of children. */
+    /* Returns the violations of constraints on a class, on a method with @AssertTrue, and on some lists of children. */
     private Stream<ConstraintViolation<Object>> ofSeveralValues(Object entity, Set<String> lists,
             ValidationGroups groups) {
         BeanDescriptor bean = validator.getConstraintsForClass(entity.getClass());

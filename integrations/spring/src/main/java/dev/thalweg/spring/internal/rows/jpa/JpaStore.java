@@ -60,7 +60,7 @@ public final class JpaStore implements RowStore {
     /* Parents first. */
     private final Map<Table, EntityMapping> mappings = new LinkedHashMap<>();
     private final EntityMapping root;
-    /* Those that an edit can write. */
+    /* The classes of the entities that an edit can write. */
     private final Set<Class<?>> entityClasses = new HashSet<>();
     private final BypassedCode bypassed;
     private final @Nullable EntityConstraints constraints;

@@ -57,11 +57,11 @@ public final class Merge {
     /** The changed sets of existing rows, which are not among the updates. */
     public final Map<Difference.Cell, ValueSets.Change> sets = new LinkedHashMap<>();
     public final List<Row> inserts = new ArrayList<>();
-    /** Those of the inserts that have been deleted before. */
+    /** The inserted rows that have been deleted before. */
     public final Map<Row, Return> returning = new HashMap<>();
     public final List<Move> moves = new ArrayList<>();
     public final List<Row> deletes = new ArrayList<>();
-    /** The {@link Deletion#type} of those that have one. The store adds them in the write. */
+    /** The {@link Deletion#type} of the deleted rows that have one. The store adds them in the write. */
     public final Map<Row, String> deletedTypes = new HashMap<>();
     /** The lists with a stored order in which rows have other positions. */
     public final Set<Difference.RowList> orders = new LinkedHashSet<>();

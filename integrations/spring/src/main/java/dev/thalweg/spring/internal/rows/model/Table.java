@@ -34,7 +34,7 @@ public final class Table {
         /** A column has either this or a {@link #text}. */
         public final @Nullable RecordField component;
         public @Nullable Text text;
-        /** That of its value or its elements; never a primitive type. */
+        /** The type of its value or its elements; never a primitive type. */
         public final Class<?> type;
         /** Whether its value is a list of single values, which is never null. */
         public final boolean isSet;

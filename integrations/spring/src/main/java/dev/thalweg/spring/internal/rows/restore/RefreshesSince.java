@@ -25,7 +25,7 @@ final class RefreshesSince implements ReplicaObserver {
     private final Container follower;
     private final Table table;
     private final String part;
-    /* Those that have values of a narrower type in the version. */
+    /* The columns that have values of a narrower type in the version. */
     private final Set<Table.Column> widened;
     private final Set<String> editedPaths = new HashSet<>();
     /* Whether each change of its type has left a value equal. */
