@@ -1,5 +1,17 @@
-// The numbers that a decision on a suggestion gives. They differ from its own digits if others stand beside these, as in "2030" for
-// a suggested "30" whose struck "60" a job has replaced with "20".
+// Finds the numbers that a decision on a suggestion gives. A card shows only the words of its suggestion. If other
+// digits stand beside these, the decision joins them to a number that nobody has typed, and the card must say so.
+//
+// `joinedNumbers` builds the text around the suggestion as it would be after the decision, and notes which of its
+// characters are the suggestion's own. The invariant is that each returned number is in that text, touches a change of
+// the suggestion, and has a character that is not the suggestion's.
+//
+// The text is "Pay in 30 days". Bob suggests "90" for "30", and Ada suggests a "5" between his two digits:
+//
+//     suggestion  accepted  text after the decision  result
+//     Bob's       Bob's     Pay in 90 days           []
+//     Ada's       both      Pay in 950 days          ["950"]
+//     Ada's       Ada's     Pay in 305 days          ["305"]
+//     Ada's       none      Pay in 30 days           []
 
 import type { Span } from "../internal/blocks.js";
 import type { Runs } from "./runs.js";
@@ -8,7 +20,7 @@ import { marksOf } from "./tags.js";
 /** How many characters beside a suggestion can belong to its numbers. */
 export const NUMBER_REACH = 40;
 export const DIGIT = /\p{Nd}/u;
-/** With the separators of its groups and decimals. */
+/** Matches a number with the separators of its groups and decimals. */
 export const NUMBER = /\p{Nd}+(?:[.,'’\u00a0\u202f]\p{Nd}+)*/gu;
 
 /**
@@ -25,7 +37,7 @@ export function joinedNumbers(runs: Runs, id: string, accepted: readonly string[
     const near = runs.within(range.from - NUMBER_REACH, range.to + NUMBER_REACH);
     const from = Math.max(0, near[0]!.from - NUMBER_REACH);
     const to = Math.min(runs.text.length, near.at(-1)!.to + NUMBER_REACH);
-    // The stretches of the result that it has inserted or struck, and the empty ones where it deletes digits.
+    // The ranges of the result that the suggestion has inserted or struck, and empty ones where it deletes digits.
     const changes: { readonly start: number; readonly end: number }[] = [];
     let result = "";
     for (const { insert, attributes } of runs.text.contents(from, to) as Span[]) {

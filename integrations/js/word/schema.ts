@@ -1,4 +1,16 @@
-// The attributes and nodes that an imported text has beyond those of Tiptap's extensions.
+// The attributes and nodes that a text from a Word file has beyond those of Tiptap's extensions: the numbers and ids of
+// clauses, references, and notes. Their meaning is in docs/specifications/numbering.md. Tiptap copies and pastes
+// through HTML, so each attribute also has a form there, and pasted HTML can come from anywhere.
+//
+// The invariant is that these values pass the same reader, such as `readClause` or `integer`, on their way from HTML
+// and to it. A value that its reader refuses counts as absent, and the rest of the paste stays.
+//
+// Ada pastes this paragraph:
+//
+//     <p data-thalweg-id="keys" data-indent="-1" data-thalweg-number='{"list":"x","level":99,"formats":[]}'>A</p>
+//
+// The paragraph gets the id "keys", and is a clause of the list "x". The level 99 and the indentation -1 are out of
+// range, so neither is stored, and Bob sees a clause of the first level.
 
 import { Extension, Node, type Attribute } from "@tiptap/core";
 import { labelText } from "./clipboard.js";
@@ -19,6 +31,7 @@ import {
     type Reader,
 } from "./format.js";
 
+/** The types of the blocks that can belong to a note, and can have a direction and an indentation. */
 export const BLOCKS = ["paragraph", "heading", "codeBlock", "image"];
 
 /* The longest string and the longest JSON that an attribute takes from HTML. */
@@ -33,6 +46,9 @@ const readIndent = integer(1000);
 const isStorable = (value: unknown) =>
     typeof value !== "string" || (value.length <= MAX_STRING && !/\p{Surrogate}/u.test(value));
 
+/*
+ * Returns the value of some JSON without the strings that cannot be stored, or undefined if it is invalid or too long.
+ */
 function parsed(json: string): unknown {
     try {
         return json.length > MAX_JSON
@@ -43,7 +59,9 @@ function parsed(json: string): unknown {
     }
 }
 
-/** Returns an attribute that HTML has under a name, as JSON unless it is a string. */
+/**
+ * Defines the attribute `name` of a node. HTML has its value in the attribute `html`, as JSON unless it is a string.
+ */
 function attribute(name: string, html: string, read: Reader<unknown>): Record<string, Attribute> {
     return {
         [name]: {
@@ -68,6 +86,7 @@ function attribute(name: string, html: string, read: Reader<unknown>): Record<st
     };
 }
 
+/** Adds the attributes to Tiptap's own blocks. A margin is the sum of the block's indentation and its clause's. */
 export const BlockAttributes = Extension.create({
     name: "thalwegBlocks",
     addGlobalAttributes: () => [
@@ -102,6 +121,10 @@ export const BlockAttributes = Extension.create({
     ],
 });
 
+/*
+ * Defines an inline node that shows a computed label, such as "4.1". `type` is its `data-type` in HTML, and `readers`
+ * has its attributes.
+ */
 function embed(name: string, type: string, readers: Record<string, Reader<unknown>>): Node {
     return Node.create({
         name,

@@ -24,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * The invariant is that only the pending commits change: the forest shows the same trunk afterwards. An edit inside a
  * node whose return is dropped either goes to a counterpart, or its commit gets a refusal and returns to its author.
  *
- * Ada is offline, and sets the title of the card "c1" to "Paint". Bob removes the card, and then restores the earlier
- * version, which inserts a copy with the identifier "c1". When Ada reconnects, her step writes to a slot of the removed
- * card. `adapt` replaces that with the slot "title" of the copy, and everybody sees "Paint".
+ * Ada has removed the job with the identifier "pears". While offline, she undoes that, and sets its title to "Pick".
+ * Bob restores the earlier version, which inserts a copy of the job. When Ada reconnects, the identity "pears" is in
+ * the document, so the step of her undo is dropped. Her write gets the slot "title" of the copy. The job is there once,
+ * and has the title "Pick".
  */
 final class Counterparts {
     private static final String NO_COUNTERPART = "another client has brought back the same node with other elements";
