@@ -43,7 +43,10 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
 
             #bound: Bound | undefined;
             #visit: AbortController | undefined;
-            /* Those of the last binding. They show its record, so what users type before the next one would be dropped. */
+            /*
+             * The forms of the last binding. They show its record, so what users type before the next one would be
+             * dropped.
+             */
             #forms: Element[] = [];
 
             constructor() {

@@ -29,7 +29,7 @@ const RELEVANT = `${ELEMENTS}, form, input, textarea, select`;
 /* The status is loaded after the first key is possible, unless the service keeps the page waiting for this long. */
 const STATUS_DELAY_MILLIS = 1_000;
 
-/* Those of the elements in the page. */
+/* The functions that update the elements in the page. */
 const updates = new Set<() => void>();
 
 followLibraries();

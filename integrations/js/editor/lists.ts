@@ -17,7 +17,7 @@ interface List {
     readonly element: Element;
     readonly id: string;
     readonly level: number;
-    /** Those of its first sign that all further ones continue. */
+    /** The readings of its first sign that all further signs continue. */
     readings: readonly Reading[];
 }
 

@@ -12,9 +12,9 @@ export interface CleanOptions {
 const QUALITY = 0.9;
 /* The first bytes of HEIC, TIFF with most raw formats, JPEG XL and JPEG 2000. */
 const PHOTOS = ["....ftyp(hei|hev|mif|msf)", "II[*]\0", "MM\0[*]", "\xff\n", "....JXL ", "....jP  "];
-/* Those of BMP, and of icons and cursors. */
+/* The first bytes of BMP, and of icons and cursors. */
 const DRAWINGS = ["BM", "\0\0[\x01\x02]\0"];
-/* Those of XML in UTF-8 or UTF-16, and of gzip. */
+/* The first bytes of XML in UTF-8 or UTF-16, and of gzip. */
 const MARKUP = ["(\xef\xbb\xbf|\xff\xfe|\xfe\xff)?[\0\\s]*(<|$)", "\x1f\x8b"];
 
 async function begins(file: Blob, patterns: readonly string[]): Promise<boolean> {

@@ -17,7 +17,7 @@ export interface Mark {
 }
 
 export interface Entry {
-    /** Those of its unread notifications. */
+    /** The ids of its unread notifications. */
     readonly ids: readonly string[];
     readonly reason: string;
     readonly internal: boolean;

@@ -138,7 +138,9 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
 /** Connects an editor to a text. Beyond a {@link TextBinding}, it has cursors, suggestions and the user's rights. */
 export class Binding extends TextBinding<EditorSteps> {
     declare protected readonly editor: BoundEditor;
-    /* Those of the editor's element. The constructor of the superclass adds some, before private fields exist. */
+    /*
+     * The listeners of the editor's element. The constructor of the superclass adds some, before private fields exist.
+     */
     declare private listeners: [string, (event: Event) => void][] | undefined;
     readonly #container: EditedContainer | undefined;
     readonly #isReadOnly: () => boolean;

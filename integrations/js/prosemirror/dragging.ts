@@ -6,7 +6,7 @@ import type { EditorView } from "prosemirror-view";
 
 /** A drag during which the document has changed. */
 export interface Drag {
-    /** That of `EditorView.dragging`, which identifies the drag. */
+    /** The slice of `EditorView.dragging`, which identifies the drag. */
     readonly slice: Slice;
     /** What the source had when the drag began. */
     readonly original: Slice;

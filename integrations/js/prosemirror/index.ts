@@ -29,7 +29,7 @@ import { contentsOf } from "./write.js";
 export type { ContentOptions, Removal } from "../internal/safe.js";
 
 export interface CollaborationOptions extends BindingOptions {
-    /** Those of the same text. While they are `suggesting`, the user's edits become suggestions. */
+    /** The suggestions of the same text. While they are `suggesting`, the user's edits become suggestions. */
     readonly suggestions?: Suggestions | undefined;
 }
 

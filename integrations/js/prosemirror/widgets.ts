@@ -7,7 +7,7 @@ import { key, type Connection } from "./connection.js";
 /* Nothing can be typed at the start of an inline element that begins a block with such an element. */
 const RULE = ":where(pre > code:has(.thalweg-caret, [data-suggestion])) { display: block }";
 
-/* That of a key which an input method takes. Nothing else tells this before a composition starts. */
+/* The code of a key that an input method takes. Nothing else tells this before a composition starts. */
 const PROCESS_KEY_CODE = 229;
 
 export const startsComposition = (view: EditorView, event: KeyboardEvent): boolean =>

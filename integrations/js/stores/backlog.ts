@@ -102,7 +102,7 @@ export class Backlog {
         return this.#own.filter(({ closed }) => !closed);
     }
 
-    /** Those that do not report their work themselves. */
+    /** The waiting documents that do not report their work themselves. */
     get documents(): WaitingDocument[] {
         return [...this.#listing]
             .filter(

@@ -16,13 +16,13 @@ export interface Kept {
     readonly text: string;
     /** The texts of its options, if it was chosen. */
     readonly words?: string | undefined;
-    /** That of its control. */
+    /** The label of its control. */
     readonly label?: string | undefined;
     /** Whether it must be neither stored on the device nor shown outside its control. */
     readonly secret?: boolean | undefined;
-    /** That of its field, unless the field is gone or the value must not return to it. */
+    /** The key of its field, unless the field is gone or the value must not return to it. */
     readonly key?: string | undefined;
-    /** That of its field. The value returns to the control only if this is still the same. */
+    /** The context of its field. The value returns to the control only if this is still the same. */
     readonly context?: string | undefined;
     /** Whether the user must choose between it and the stored value, which they had not seen. */
     readonly competes?: boolean | undefined;

@@ -23,7 +23,7 @@ export { suggestionsAt };
 const COMPOSITION_END_MILLIS = 60;
 
 export interface HighlightOptions {
-    /** Those of the text that the editor shows. */
+    /** The suggestions of the text that the editor shows. */
     readonly suggestions: Suggestions;
     /** Is called when other suggestions are at the selection, with their ids. */
     readonly onSelect?: ((ids: readonly string[]) => void) | undefined;

@@ -24,7 +24,7 @@ export interface Run extends Listed {
     to: number;
     /** Undefined for a range that has changed, and has not been read since. */
     readonly span: Span | undefined;
-    /** Those of the marks, by id. */
+    /** The entries of the marks, by id. */
     readonly entries: readonly Entry[];
 }
 

@@ -26,7 +26,7 @@ export interface Item {
 /** A clause at its place in a text. */
 interface Counted {
     readonly clause: Clause;
-    /** Those of the levels up to its own. */
+    /** The counters of the levels up to its own. */
     readonly counters: readonly number[];
     /** For each level, whether only a deeper clause has set its counter. */
     readonly skipped: readonly boolean[];

@@ -15,7 +15,7 @@ type Outcome = "accepted" | "declined" | "undone";
 /** What an edit does to one suggestion, with the words that each kind of tag was on. */
 interface Decision extends Record<Mark["kind"], string> {
     outcome?: Outcome | undefined;
-    /** That of its latest change. */
+    /** The position of its latest change. */
     position: number;
 }
 

@@ -8,7 +8,7 @@ import { memberOf } from "../values.js";
 
 export interface Labelled {
     readonly label: string | undefined;
-    /** Those of all bound forms. */
+    /** The controls of all bound forms. */
     readonly controls: readonly Element[];
 }
 

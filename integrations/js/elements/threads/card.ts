@@ -72,7 +72,7 @@ export class Card {
     #context!: Context;
     #drafts: readonly Draft[] = [];
     #proposal: ShownProposal | undefined;
-    /* Those of the references and notes that the suggestion deletes, and of those that it inserts. */
+    /* The labels of the references and notes that the suggestion deletes, and of those that it inserts. */
     #labels: (string | undefined)[][] = [];
     /* The members of its group on which the user can decide, and the other suggestions that accepting them also accepts. */
     #members: readonly Item[] = [];

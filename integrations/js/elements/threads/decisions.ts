@@ -19,7 +19,7 @@ interface Reversible {
 }
 
 export interface Decision extends Reversible {
-    /** That of its first item. */
+    /** The key of its first item. */
     readonly key: string;
     readonly title: string;
     readonly detail: Node | string | false;

@@ -16,7 +16,7 @@ import { containerOf, identityOf, transferred, type Subject } from "./subjects.j
 const MAX_SENT = 100;
 
 export interface Draft {
-    /** That of its item. */
+    /** The key of its item. */
     readonly key: string;
     /** A reply also has one, in case its thread is deleted. */
     subject: Subject;

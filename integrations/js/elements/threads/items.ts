@@ -14,7 +14,7 @@ export interface Item {
     readonly comments: Comments | undefined;
     readonly thread?: Thread | undefined;
     readonly suggestion?: Suggestion;
-    /** Those that have the suggestion. */
+    /** The suggestions of the text that has this suggestion. */
     readonly suggestions?: Suggestions;
     /** For the thread of a suggestion, whether that is known to be no longer pending. */
     readonly decided?: boolean;

@@ -11,7 +11,7 @@ import { labelOf, type Places } from "./places.js";
 export interface ShownProposal extends Partial<Pick<Offer, "obstacle" | "apply">> {
     readonly from: string;
     readonly to: string;
-    /** That of the control. The quotation of the thread could name another field. */
+    /** The label of the control. The quotation of the thread could name another field. */
     readonly label?: string | undefined;
 }
 

@@ -9,7 +9,7 @@ const at = (time: number, task: () => void) => setTimeout(task, Math.max(0, time
 
 export interface Link {
     port: number;
-    /** Those that it has begun to send to clients. */
+    /** The bytes that it has begun to send to clients. */
     bytes: number;
     /** When each part of them arrives, in milliseconds since 1970. */
     arrivals: { time: number; bytes: number }[];

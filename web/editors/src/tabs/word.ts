@@ -24,7 +24,7 @@ interface Merged {
 export interface WordOptions<S extends ContainerSchema> {
     readonly service: Service;
     readonly clients: readonly Client<S>[];
-    /** Those of the first client. */
+    /** The suggestions of the first client. */
     readonly suggestions: Suggestions;
     /** Whether the document has begun as a Word file. */
     readonly imported: boolean;

@@ -48,7 +48,7 @@ public final class RowLink {
          * edit does not wait for what runs then, and stays saved if that fails.
          *
          * <p>Listeners that run after the commit need {@code REQUIRES_NEW} to write, and their exceptions are logged.
-         * Those of one document run in the order of its edits, unless they are {@code @Async} or the document moves to
+         * The listeners of one document run in the order of its edits, unless they are {@code @Async} or it moves to
          * another instance. Each holds one of the link's connections, so slow ones delay edits and polls. If one is
          * still running after one or two seconds, the log shows its stack, and the health is {@code DEGRADED} until it
          * ends.
