@@ -7,7 +7,7 @@ import static dev.thalweg.testkit.async.Futures.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.Rebasing;
+import dev.thalweg.container.internal.format.Rebasing;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;

@@ -4,7 +4,7 @@ import static dev.thalweg.server.ReplicaService.TEXT;
 import static dev.thalweg.server.ReplicaService.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.container.internal.Rebasing;
+import dev.thalweg.container.internal.format.Rebasing;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Reasons;

@@ -1,7 +1,7 @@
 package dev.thalweg.container;
 
 import dev.thalweg.container.internal.Loader;
-import dev.thalweg.container.internal.summary.OneShotSummarizer;
+import dev.thalweg.container.internal.OneShotSummarizer;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;

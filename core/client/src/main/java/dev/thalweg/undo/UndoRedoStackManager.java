@@ -2,7 +2,7 @@ package dev.thalweg.undo;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.Submissions;
+import dev.thalweg.container.internal.edits.Submissions;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -300,7 +300,7 @@ public final class UndoRedoStackManager {
 
     /** Returns whether the present edit stays off the stacks. */
     boolean offStack() {
-        return ContainerRuntime.of(container).offStack;
+        return ContainerRuntime.of(container).state.offStack;
     }
 
     boolean inTransaction() {

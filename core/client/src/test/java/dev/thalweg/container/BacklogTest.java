@@ -3,7 +3,7 @@ package dev.thalweg.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
-import dev.thalweg.container.internal.RecentBatches;
+import dev.thalweg.container.internal.format.RecentBatches;
 import dev.thalweg.json.JsonValue;
 import org.junit.jupiter.api.Test;
 

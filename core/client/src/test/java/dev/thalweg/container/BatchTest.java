@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.RecentBatches;
+import dev.thalweg.container.internal.format.BatchIds;
 import dev.thalweg.dds.map.MapEvent;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.loopback.internal.LoopbackOptions;
@@ -109,7 +109,7 @@ public class BatchTest {
         Rig.Raw raw = rig.new Raw();
         raw.submit(increment(1), "{\"batch\":true}", increment(2), null, increment(3), "{\"batch\":false}");
         assertThat(a.sandbags().value()).isEqualTo(6);
-        assertThat(ContainerRuntime.of(a.container).inbound.insideBatch()).isFalse();
+        assertThat(ContainerRuntime.of(a.container).operations.insideBatch()).isFalse();
         Rig.assertSame(a, rig.join());
     }
 
@@ -231,7 +231,7 @@ public class BatchTest {
         Peer a = rig.create();
         Rig.Raw raw = rig.new Raw();
         raw.submit(increment(1), null);
-        String name = RecentBatches.id(Objects.requireNonNull(raw.connected).clientId(), 1);
+        String name = BatchIds.id(Objects.requireNonNull(raw.connected).clientId(), 1);
         rig.new Raw().submit(increment(1), "{\"batchId\":\"" + name + "\"}");
         assertThat(a.container.connectionState()).isEqualTo(ConnectionState.CLOSED);
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DocumentMetadata;
+import dev.thalweg.container.internal.format.DocumentMetadata;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.loopback.internal.LoopbackBackup;
 import dev.thalweg.loopback.internal.LoopbackIds;

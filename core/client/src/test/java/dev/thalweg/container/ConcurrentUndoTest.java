@@ -4,7 +4,7 @@ import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
-import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.container.internal.format.RestoreClient;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.matrix.SharedMatrix;

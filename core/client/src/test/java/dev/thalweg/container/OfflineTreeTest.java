@@ -317,7 +317,7 @@ class OfflineTreeTest {
             if (event instanceof ContainerEvent.ConnectionChanged changed
                     && changed.state() == ConnectionState.CONNECTED
                     && waiting.isEmpty()) {
-                waiting.add(ContainerRuntime.of(ada.container).submissions.pending.waiting.size());
+                waiting.add(ContainerRuntime.of(ada.container).pending.waiting.size());
                 notes(ada).get(EDITS - 1).set("text", text("latest"));
                 if (losesConnection) {
                     ada.container.disconnect();

@@ -4,7 +4,7 @@ import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.TypingBurst;
+import dev.thalweg.container.internal.edits.TypingBurst;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;

@@ -4,7 +4,7 @@ import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
-import dev.thalweg.container.internal.Connection;
+import dev.thalweg.container.internal.connection.Connection;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;

@@ -4,7 +4,7 @@ import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
-import dev.thalweg.container.internal.RejectedTyping;
+import dev.thalweg.container.internal.edits.RejectedTyping;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.container.internal.BatchStore;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.RecentBatches;
 import dev.thalweg.container.internal.Replay;
-import dev.thalweg.container.internal.StoredOperation;
-import dev.thalweg.container.internal.device.BatchStore;
-import dev.thalweg.container.internal.device.StoredBatch;
-import dev.thalweg.container.internal.device.StoredCopy;
+import dev.thalweg.container.internal.edits.StoredOperation;
+import dev.thalweg.container.internal.format.BatchIds;
+import dev.thalweg.container.internal.work.StoredBatch;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.map.SharedMap;
@@ -262,7 +262,7 @@ class RepeatedEditsTest {
         assertThat(json(ben.container)).isEqualTo("[]");
         peer.link.resume();
         assertTree(expected, peer.container);
-        assertThat(rig.operations().getLast().metadata().text()).contains(RecentBatches.REPETITION);
+        assertThat(rig.operations().getLast().metadata().text()).contains(BatchIds.REPETITION);
     }
 
     @Test
@@ -280,7 +280,7 @@ class RepeatedEditsTest {
         earlier.disconnect();
         root(earlier).remove(0, 1);
         earlier.flush();
-        List<StoredOperation> removal = ContainerRuntime.of(earlier).submissions.pending.batches.getFirst().operations
+        List<StoredOperation> removal = ContainerRuntime.of(earlier).pending.batches.getFirst().operations
                 .stream()
                 .map(StoredOperation::of).toList();
         copy.batches.add(new StoredBatch("earlier_[1]", copy.end(), copy.end(), copy.end(), removal));

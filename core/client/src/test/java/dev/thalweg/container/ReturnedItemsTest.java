@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.EditIds;
-import dev.thalweg.container.internal.work.UnsentEdits;
+import dev.thalweg.container.internal.ReturnedPiece;
+import dev.thalweg.container.internal.edits.EditIds;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.SharedTree;
@@ -381,7 +382,7 @@ class ReturnedItemsTest {
         List<String> read = new ArrayList<>();
 
         for (UnsentEdit edit : bob.container().unsentEdits()) {
-            UnsentEdit stored = UnsentEdits.withPlaces(UnsentEdits.read(JsonObject.builder().put("path", edit.path())
+            UnsentEdit stored = ReturnedPiece.withPlaces(UnsentEdits.read(JsonObject.builder().put("path", edit.path())
                     .put("operation", edit.operation())
                     .put("reason", "Another user has changed this value in the meantime").build()),
                     ContainerRuntime.of(ada.container()));

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.container.Device.Program;
-import dev.thalweg.container.internal.Connection;
 import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.connection.Connection;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.cell.SharedCell;

@@ -101,7 +101,7 @@ class UnsentWorkTest {
         first.container().disconnect();
         first.container().connect();
         // Until the new container has taken the edit, which is still on its way then.
-        while (ContainerRuntime.of(first.container()).submissions.pending.count() > 0) {
+        while (ContainerRuntime.of(first.container()).pending.count() > 0) {
             if (!rig.service.step()) {
                 rig.timers.advance(1);
             }

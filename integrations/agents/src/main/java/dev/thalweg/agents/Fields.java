@@ -3,7 +3,7 @@ package dev.thalweg.agents;
 import static dev.thalweg.agents.Errors.require;
 import static dev.thalweg.agents.Layout.TYPES;
 
-import dev.thalweg.container.internal.EncodedHandles;
+import dev.thalweg.container.internal.format.EncodedHandles;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.TreeContent;

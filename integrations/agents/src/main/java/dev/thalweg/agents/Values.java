@@ -4,7 +4,7 @@ import static dev.thalweg.agents.Errors.require;
 import static dev.thalweg.agents.Layout.TYPES;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.EncodedHandles;
+import dev.thalweg.container.internal.format.EncodedHandles;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.FieldSchema;

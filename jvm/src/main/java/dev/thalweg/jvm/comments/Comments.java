@@ -1,6 +1,6 @@
 package dev.thalweg.jvm.comments;
 
-import dev.thalweg.container.internal.StoredComments;
+import dev.thalweg.container.internal.format.StoredComments;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.internal.Marks;

@@ -1,6 +1,6 @@
 package dev.thalweg.jvm.comments;
 
-import dev.thalweg.container.internal.EncodedHandles;
+import dev.thalweg.container.internal.format.EncodedHandles;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.internal.Reason;

@@ -56,11 +56,22 @@ class PackageCyclesTest {
     /** The order is that of the list in the package-info of dev.thalweg.richtext.word. */
     @Test
     void thePackagesOfWordFilesUseOnlyEarlierOnes() {
-        String parent = ROOT + "richtext.word.internal.";
-        List<String> order = Stream.of("ooxml", "read", "write", "store", "review", "patch", "redline", "check")
-                .map(name -> parent + name).toList();
+        assertLayers("richtext.word.internal", ".ooxml", ".read", ".write", ".store", ".review", ".patch", ".redline",
+                ".check");
+    }
+
+    /** The order is that of the list in the package-info of dev.thalweg.container.internal. */
+    @Test
+    void theLayersOfContainersUseOnlyEarlierOnes() {
+        assertLayers("container.internal", ".format", ".connection", ".edits", ".work", ".summary", ".inbound", "",
+                ".replica", ".versions", ".device");
+    }
+
+    private static void assertLayers(String name, String... layers) {
+        String parent = ROOT + name;
+        List<String> order = Stream.of(layers).map(layer -> parent + layer).toList();
         List<JavaClass> types = ModuleDependenciesTest.CLASSES.stream()
-                .filter(type -> type.getName().startsWith(parent)).toList();
+                .filter(type -> type.getName().startsWith(parent + ".")).toList();
         assertThat(types.stream().map(JavaClass::getPackageName)).hasSameElementsAs(order);
         ToIntFunction<JavaClass> rank = type -> order.indexOf(type.getBaseComponentType().getPackageName());
         assertThat(types.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())

@@ -2,7 +2,7 @@ package dev.thalweg.web.module.internal;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.container.internal.format.RestoreClient;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.undo.UndoOutcome;
 import dev.thalweg.undo.UndoRedoStackManager;

@@ -1,9 +1,10 @@
 package dev.thalweg.web.module.internal;
 
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.EditIds;
-import dev.thalweg.container.internal.work.ReturnedStates;
-import dev.thalweg.container.internal.work.UnsentEdits;
+import dev.thalweg.container.internal.ReturnedPiece;
+import dev.thalweg.container.internal.ReturnedStates;
+import dev.thalweg.container.internal.edits.EditIds;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.web.module.internal.js.Js;
@@ -51,7 +52,7 @@ final class EditHooks {
         Secrets secrets = test -> ids.secret = edit -> test.test(Js.out(UnsentEdits.of(edit, "").toJson()));
         define(document, last, secrets, settled -> ReturnedStates.settle(container, settled), edit -> {
             try {
-                return Js.out(UnsentEdits.withPlaces(UnsentEdits.read(Js.value(edit, "edit")), container).toJson()
+                return Js.out(ReturnedPiece.withPlaces(UnsentEdits.read(Js.value(edit, "edit")), container).toJson()
                         .get("places"));
             } catch (ProtocolException e) {
                 throw new IllegalArgumentException(e.getMessage(), e);

@@ -7,7 +7,7 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.SummaryReport;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.ServiceAudience;
+import dev.thalweg.container.internal.connection.ServiceAudience;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.platform.Failure;

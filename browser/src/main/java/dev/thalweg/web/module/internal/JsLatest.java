@@ -1,6 +1,6 @@
 package dev.thalweg.web.module.internal;
 
-import dev.thalweg.container.internal.ServiceAudience;
+import dev.thalweg.container.internal.connection.ServiceAudience;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.presence.internal.Attendee;
 import dev.thalweg.presence.internal.Latest;

@@ -5,7 +5,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.RejectedEdits;
+import dev.thalweg.container.internal.work.RejectedEdits;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.platform.Failure;

@@ -1,7 +1,7 @@
 package dev.thalweg.web.module.internal;
 
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.edits.Channel;
 import dev.thalweg.dds.Handle;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,7 +62,7 @@ final class StructureRights {
         if (channel == null || container.initial.all().containsValue(channel)) {
             return () -> {};
         }
-        return container.submissions.returns.deletions.shown.watch(channel,
+        return container.deletions.shown.watch(channel,
                 removed -> listener.changed(removed))::cancel;
     }
 
@@ -105,7 +105,7 @@ final class StructureRights {
 
     private void search(String part, Channel channel) {
         Set<String> paths = new HashSet<>();
-        for (Channel found : container.submissions.returns.deletions
+        for (Channel found : container.deletions
                 .behindHandles(new Handle(channel.path()).toJson())) {
             paths.add(found.path());
         }

@@ -3,7 +3,7 @@ package dev.thalweg.container.internal;
 import dev.thalweg.container.AttachState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.storage.SummaryNode;
@@ -21,11 +21,6 @@ final class Attaching {
         this.container = container;
     }
 
-    /** Returns whether an attempt has been made, and none has succeeded. */
-    boolean begun() {
-        return summary != null;
-    }
-
     /** See {@link Container#attach(String, Outcome)}. */
     void start(String documentId, Outcome<String> outcome) {
         if (container.attachState() == AttachState.ATTACHED || creating) {
@@ -36,6 +31,7 @@ final class Attaching {
         if (summary == null) {
             container.stores.attaching();
             summary = container.writer.create();
+            container.state.attaching = true;
         }
         SummaryNode.Tree tree = summary;
         creating = true;
@@ -48,6 +44,7 @@ final class Attaching {
                     return;
                 }
                 summary = null;
+                container.state.attaching = false;
                 container.begin(container.services.service().open(id), null, 0, List.of(), null);
                 container.history.start(new SummaryBase("", 0, tree));
                 container.events.tell(new ContainerEvent.Attached(id));

@@ -1,6 +1,11 @@
 package dev.thalweg.container.internal;
 
-import dev.thalweg.container.internal.work.ReturnReasons;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.work.LateCheck;
+import dev.thalweg.container.internal.work.LateEdits;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.Effects;
@@ -67,7 +72,7 @@ final class ChangedTargets implements LateCheck.Missed {
         }
         earlier.forEach(LateEdits::describe);
         later.forEach(Runnable::run);
-        previous.submissions.returns.deletions.renew();
+        previous.handles.renew();
         Map<PendingBatch, Rejection> reasons = new HashMap<>();
         checks.forEach((check, batch) -> {
             String code = LateEdits.code(batch) != null ? LateEdits.code(batch) : check.code();

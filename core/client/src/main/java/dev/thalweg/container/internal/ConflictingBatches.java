@@ -1,7 +1,13 @@
 package dev.thalweg.container.internal;
 
-import dev.thalweg.container.internal.device.StoredBatch;
-import dev.thalweg.container.internal.device.StoredBatches;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.Outbox;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.PendingState;
+import dev.thalweg.container.internal.edits.StoredOperation;
+import dev.thalweg.container.internal.format.EditMarks;
+import dev.thalweg.container.internal.work.StoredBatch;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.PositionalKernel;
@@ -101,7 +107,7 @@ final class ConflictingBatches {
             expected.container.dispose();
         }
         // Cancelled operations take the place of their batches, after the earlier ones.
-        PendingState pending = container.submissions.pending;
+        PendingState pending = container.pending;
         int cancelled = pending.cancelled.size();
         List<PendingBatch> all = pending.drain();
         Outbox.part(all, cancelled, all.size()).forEach(pending::add);

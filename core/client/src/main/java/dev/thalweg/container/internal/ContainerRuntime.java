@@ -17,94 +17,183 @@ import dev.thalweg.container.ReturnedWork;
 import dev.thalweg.container.SummaryPolicy;
 import dev.thalweg.container.SummaryReport;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.connection.AudienceState;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.connection.ContainerState;
+import dev.thalweg.container.internal.connection.DelayedTasks;
+import dev.thalweg.container.internal.connection.DeltaManager;
+import dev.thalweg.container.internal.connection.Events;
+import dev.thalweg.container.internal.connection.LogIdentity;
+import dev.thalweg.container.internal.connection.QuorumState;
+import dev.thalweg.container.internal.edits.AttachmentBlobs;
+import dev.thalweg.container.internal.edits.BatchLimits;
+import dev.thalweg.container.internal.edits.BatchOrder;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStores;
+import dev.thalweg.container.internal.edits.DocumentParts;
+import dev.thalweg.container.internal.edits.IdAllocations;
+import dev.thalweg.container.internal.edits.InitialObjects;
+import dev.thalweg.container.internal.edits.NoopScheduler;
+import dev.thalweg.container.internal.edits.PendingState;
+import dev.thalweg.container.internal.edits.Reachability;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.edits.Submissions;
+import dev.thalweg.container.internal.format.DocumentMetadata;
+import dev.thalweg.container.internal.format.OutboundMessage;
+import dev.thalweg.container.internal.format.RecentBatches;
+import dev.thalweg.container.internal.format.SummaryBase;
+import dev.thalweg.container.internal.inbound.ConnectionEvents;
+import dev.thalweg.container.internal.inbound.Deferrals;
+import dev.thalweg.container.internal.inbound.Inbound;
+import dev.thalweg.container.internal.inbound.IncomingOperations;
+import dev.thalweg.container.internal.inbound.Nacks;
+import dev.thalweg.container.internal.inbound.Reloading;
+import dev.thalweg.container.internal.inbound.Resumption;
+import dev.thalweg.container.internal.inbound.Signals;
 import dev.thalweg.container.internal.summary.Election;
-import dev.thalweg.container.internal.summary.ObservedContainer;
 import dev.thalweg.container.internal.summary.Summarizer;
-import dev.thalweg.container.internal.summary.SummaryBase;
 import dev.thalweg.container.internal.summary.SummaryWriter;
-import dev.thalweg.container.internal.versions.OpenDraft;
-import dev.thalweg.container.internal.work.ReturnReasons;
-import dev.thalweg.container.internal.work.ReturnedStates;
+import dev.thalweg.container.internal.work.DeletedWork;
+import dev.thalweg.container.internal.work.IncomingRestores;
+import dev.thalweg.container.internal.work.LateEdits;
+import dev.thalweg.container.internal.work.Resubmissions;
+import dev.thalweg.container.internal.work.Returns;
+import dev.thalweg.container.internal.work.Subjects;
+import dev.thalweg.container.internal.work.Withdrawals;
 import dev.thalweg.container.internal.work.WorkStore;
+import dev.thalweg.container.internal.work.WorkWatcher;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
-import dev.thalweg.protocol.ConnectionMode;
-import dev.thalweg.protocol.Scopes;
+import dev.thalweg.platform.Timers;
+import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The implementation of {@link Container}. It holds the parts of a client, which find each other through it. */
+/**
+ * The implementation of {@link Container}. It creates the parts of a client from the lowest layer up, and passes each its
+ * neighbours. Only the classes of this package and of those above it, which work with whole containers, know it.
+ */
 public final class ContainerRuntime implements Container {
     public final ContainerServices services;
     /** The channel types of the program and of the schema. */
     public final ChannelTypes types;
+
     public final Events events;
     public final QuorumState quorum;
-    final AudienceState audience;
-    public final Connection connection;
+    private final AudienceState audience;
     public final LogIdentity history;
     public final DeltaManager deltas;
-    public final Inbound inbound;
+    public final Connection connection;
+    public final ContainerState state;
+    public final DelayedTasks tasks;
+
+    public final PendingState pending = new PendingState();
+    public final BatchLimits limits;
+    private final NoopScheduler noops;
     public final Submissions submissions;
     public final DocumentParts parts;
     public final DataStores stores;
+    public final InitialObjects initial;
+    public final Reachability handles;
+
+    public final Returns returns;
+    public final DeletedWork deletions;
+    public final LateEdits late;
+    public final IncomingRestores restores;
+    public final Resubmissions resubmissions;
+    public final Withdrawals withdrawals;
+
     public final SummaryWriter writer;
     final Summarizer summarizer;
     public final Election election;
-    final NoopScheduler noops;
-    final Signals signals;
-    public final IncomingRestores restores = new IncomingRestores(this);
+
+    public final IncomingOperations operations;
+    private final Signals signals;
+    private final Deferrals deferrals;
+
     /** Why this container has replaced another one, or null if it has not. */
     public Replacement.@Nullable Cause cause;
-    /** The initial objects that the program uses. */
-    public ContainerSchema schema;
-    public WorkStore store = new WorkStore(this);
-    /** Whether it is a draft, and whether that is being merged. See {@link OpenDraft}. */
-    public boolean draft;
-    public boolean merging;
-    /** Whether {@link #editWithoutUndo} is running. */
-    public boolean offStack;
-    public final InitialObjects initial = new InitialObjects(this);
+    /** The work that has returned so far, if an application can ask for it. */
+    public @Nullable ReturnedStates returned;
+    public MemoryWorkStore store = new MemoryWorkStore(this);
     private final Attaching attaching = new Attaching(this);
-    @Nullable
-    Runnable replace;
-    private @Nullable DocumentService service;
 
     ContainerRuntime(ContainerServices services, ContainerSchema schema) {
         this.services = services;
-        this.schema = schema;
-        events = new Events(services.timers());
+        types = services.types().and(schema.objects().values());
+        Timers timers = services.timers();
+        DocumentMetadata metadata = new DocumentMetadata();
+
+        events = new Events(timers);
         quorum = new QuorumState(events);
         audience = new AudienceState(events);
-        types = services.types().and(schema.objects().values());
-        connection = new Connection(this);
-        inbound = new Inbound(this);
-        submissions = new Submissions(this);
-        parts = new DocumentParts(new DocumentMetadata(), new RecentBatches(), services.types().ids(),
-                new AttachmentBlobs(submissions, services.ids()));
-        history = new LogIdentity(services.timers(), parts.metadata);
-        deltas = new DeltaManager(services.timers(), services.ids(), services.options(), history, inbound);
-        stores = new DataStores(this);
+        history = new LogIdentity(timers, metadata);
+        deltas = new DeltaManager(timers, services.ids(), services.options(), history);
+        connection = new Connection(services, events, quorum, audience, deltas);
+        state = new ContainerState(this, services, connection, schema);
+        tasks = new DelayedTasks(connection, events);
+
+        limits = new BatchLimits(services.options(), metadata);
+        noops = new NoopScheduler(services, connection, deltas, pending);
+        submissions = new Submissions(timers, events, quorum, deltas, connection, state, tasks, pending, limits, noops);
+        AttachmentBlobs blobs = new AttachmentBlobs(services, connection, submissions);
+        parts = new DocumentParts(metadata, new RecentBatches(), services.types().ids(), blobs);
+        stores = new DataStores(services.ids(), types, events, quorum, deltas, connection, state, tasks, submissions,
+                new IdAllocations(services.ids(), parts, submissions, this::allocated));
+        initial = stores.neighbours.initial;
+        handles = stores.neighbours.handles;
+
+        // A tab, a device or a replacement can give the container another store.
+        Supplier<WorkStore> kept = () -> store;
+        returns = new Returns(deltas, connection, tasks, pending, submissions, initial, handles, kept);
+        deletions = returns.deletions;
+        late = new LateEdits(quorum, connection, state, pending, submissions, stores, handles, deletions,
+                new Subjects(deltas, stores, initial, handles));
+        restores = new IncomingRestores(quorum, connection, tasks, submissions, stores, returns, late, kept);
+        resubmissions = new Resubmissions(deltas, tasks, pending, submissions, late, kept);
+        withdrawals = new Withdrawals(connection, tasks, pending, submissions, blobs, handles, returns, resubmissions,
+                kept, late, restores);
+        WorkWatcher watcher = new WorkWatcher(returns, deletions, late, restores, kept);
+        submissions.watcher = watcher;
+        stores.neighbours.watcher = watcher;
+
         writer = new SummaryWriter(stores, parts);
-        summarizer = new Summarizer(this);
-        election = new Election(this);
-        noops = new NoopScheduler(this);
-        signals = new Signals(this);
+        election = new Election(services, quorum, connection, submissions);
+        operations = new IncomingOperations(events, quorum, deltas, connection, state, pending, submissions, parts,
+                stores, late.received, writer, kept);
+        summarizer = new Summarizer(services, quorum, history, deltas, connection, stores, writer,
+                operations::insideBatch);
+
+        signals = new Signals(events, audience, connection, election);
+        deferrals = new Deferrals(timers, events, quorum, deltas, connection, pending, submissions, resubmissions,
+                withdrawals);
+        Nacks nacks = new Nacks(timers, events, deltas, connection, pending, limits, noops, submissions, blobs, late,
+                resubmissions, withdrawals, deferrals, kept);
+        Reloading reloading = new Reloading(connection, state, tasks, submissions);
+        Resumption resumption = new Resumption(deltas, connection, noops, submissions, stores, blobs, returns, restores,
+                resubmissions, withdrawals, deferrals, kept);
+        deltas.handler = new Inbound(events, quorum, audience, connection, tasks, pending, noops, submissions,
+                parts.recent, stores, summarizer, election, nacks, reloading, operations, kept);
+        connection.handler = new ConnectionEvents(state, pending, limits, submissions, stores, blobs, returns, late,
+                summarizer, signals, deferrals, nacks, reloading, resumption, kept);
+    }
+
+    private void allocated(String envelope, OperationContext context) {
+        operations.repeated(envelope, context);
     }
 
     /** Returns the runtime of a container that Thalweg has created. */
@@ -119,46 +208,38 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void attach(String documentId, Outcome<String> outcome) {
-        requireOpen();
+        state.requireOpen();
         attaching.start(documentId, outcome);
     }
 
     @Override
     public boolean attached() {
-        return attaching.begun() || service != null;
+        return state.attached();
     }
 
     @Override
     public AttachState attachState() {
-        return service != null ? AttachState.ATTACHED
-                : attaching.begun() ? AttachState.ATTACHING : AttachState.DETACHED;
+        return state.attachState();
     }
 
     @Override
     public String documentId() {
-        return service == null ? "" : service.documentId();
+        return state.documentId();
     }
 
     @Override
     public <C extends SharedObject<?, ?>> C object(String key, ChannelType<C> type) {
-        return Loader.typed(initial.all().get(key), "initial object " + key, type);
+        return Channel.typed(initial.all().get(key), "initial object " + key, type);
     }
 
     @Override
     public <C extends SharedObject<?, ?>> C channel(String path, ChannelType<C> type) {
-        return Loader.typed(stores.resolve(path), "channel " + path, type);
+        return Channel.typed(stores.resolve(path), "channel " + path, type);
     }
 
     @Override
     public Map<String, SharedObject<?, ?>> initialObjects() {
-        Map<String, SharedObject<?, ?>> known = new LinkedHashMap<>();
-        initial.all().forEach((key, channel) -> {
-            SharedObject<?, ?> object = channel.object();
-            if (object != null) {
-                known.put(key, object);
-            }
-        });
-        return known;
+        return initial.known();
     }
 
     @Override
@@ -169,7 +250,7 @@ public final class ContainerRuntime implements Container {
     @Override
     public <C extends SharedObject<?, ?>> C create(ChannelType<C> type) {
         if (attached()) {
-            requireWritable();
+            state.requireWritable();
         }
         return Creation.channel(this, type);
     }
@@ -180,7 +261,7 @@ public final class ContainerRuntime implements Container {
             throw new IllegalArgumentException("packagePath must not be empty");
         }
         if (attached()) {
-            requireWritable();
+            state.requireWritable();
         }
         return Creation.store(this, packagePath, channels);
     }
@@ -197,8 +278,8 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void uploadBlob(byte[] bytes, Outcome<Handle> outcome) {
-        requireWritable();
-        if (draft) {
+        state.requireWritable();
+        if (state.draft) {
             throw new IllegalStateException("a draft cannot upload attachments: upload them to the document itself");
         }
         store.uploadBlob(service(), bytes, outcome);
@@ -231,8 +312,8 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void connect() {
-        requireOpen();
-        if (draft && !merging) {
+        state.requireOpen();
+        if (state.draft && !state.merging) {
             throw new IllegalStateException("a draft connects only when it is merged");
         }
         submissions.notifyOfEdit(connection::connect);
@@ -252,26 +333,14 @@ public final class ContainerRuntime implements Container {
     public void replaceWith(Listener<? super Replacement> listener) {
         submissions.describeEdits();
         Replacing replacing = new Replacing(this, listener);
-        replace = replacing::start;
-    }
-
-    /** Starts the replacement, at most once, or returns false if there is none. */
-    boolean replace() {
-        Runnable start = draft ? null : replace;
-        replace = null;
-        if (start != null) {
-            start.run();
-        } else if (!draft) {
-            submissions.returns.returnPending(ReturnReasons.OUTDATED);
-        }
-        return start != null;
+        state.replace = replacing::start;
     }
 
     @Override
     public List<UnsentEdit> unsentEdits() {
         submissions.describeEdits();
         List<UnsentEdit> edits = new ArrayList<>(submissions.refused);
-        edits.addAll(submissions.returns.pendingEdits(ReturnReasons.PENDING));
+        edits.addAll(returns.pendingEdits(ReturnReasons.PENDING));
         return edits;
     }
 
@@ -290,7 +359,7 @@ public final class ContainerRuntime implements Container {
     @Override
     public Subscription onDeferredEdit(Consumer<? super @Nullable DeferredEdit> listener) {
         submissions.describeEdits();
-        return connection.deferrals.listeners.add(listener);
+        return deferrals.listeners.add(listener);
     }
 
     @Override
@@ -305,20 +374,20 @@ public final class ContainerRuntime implements Container {
 
     /** Lets the work for {@link #onReturnedWork} wait for its listener, unless this is a draft. */
     public void collectReturnedWork() {
-        if (!draft) {
+        if (!state.draft) {
             var _ = store.returned();
         }
     }
 
     /** Returns a failure, once, if an edit has lost its place and there is neither a listener nor a store. */
     public @Nullable Failure takeUnreceivedWork() {
-        ReturnedStates list = submissions.returns.list;
+        ReturnedStates list = returned;
         if (list == null || list.hasListener() || store.isOnDevice()) {
             return null;
         }
         if (!dirty()) {
             // The event Saved precedes the end of the run.
-            submissions.returns.end();
+            returns.end();
         }
         return list.takeUnreceived();
     }
@@ -334,7 +403,7 @@ public final class ContainerRuntime implements Container {
             throw new IllegalStateException("without a store, edits can be discarded only while the document is locked"
                     + " and connected, and not during a transaction");
         }
-        inbound.afterMessage(() -> Withdrawing.run(this, null));
+        tasks.afterMessage(withdrawals::discardAll);
     }
 
     @Override
@@ -353,27 +422,27 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public boolean disposed() {
-        return connection.state() == ConnectionState.CLOSED;
+        return connection.closed();
     }
 
     @Override
     public boolean readOnly() {
-        return services.client().mode() == ConnectionMode.READ || connection.readOnly();
+        return connection.onlyReads();
     }
 
     @Override
     public boolean locked() {
-        return Scopes.contain(connection.scopes, WriteScopes.LOCKED);
+        return state.locked();
     }
 
     @Override
     public boolean canEdit(String part) {
-        return writable() && WriteScopes.allow(connection.scopes, part) && !initial.lacks(part);
+        return initial.canEdit(part);
     }
 
     @Override
     public boolean canSuggest(String part) {
-        return writable() && WriteScopes.allowSuggesting(connection.scopes, part) && !initial.lacks(part);
+        return initial.canSuggest(part);
     }
 
     @Override
@@ -423,28 +492,28 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void runTransaction(Runnable edits) {
-        requireOpen();
+        state.requireOpen();
         submissions.batch(edits);
     }
 
     @Override
     public <T extends @Nullable Object> T runTransaction(Supplier<T> edits) {
         List<T> result = new ArrayList<>(1);
-        requireOpen();
+        state.requireOpen();
         submissions.batch(() -> result.add(edits.get()));
         return result.get(0);
     }
 
     @Override
     public void editWithoutUndo(Runnable edits) {
-        boolean outer = offStack;
+        boolean outer = state.offStack;
         // Messages wait until the transaction has ended, so the flag does not reach their listeners.
         runTransaction(() -> {
-            offStack = true;
+            state.offStack = true;
             try {
                 edits.run();
             } finally {
-                offStack = outer;
+                state.offStack = outer;
             }
         });
     }
@@ -456,7 +525,7 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void flush() {
-        submissions.afterEdit(submissions::flush);
+        submissions.requestFlush();
     }
 
     @Override
@@ -476,8 +545,17 @@ public final class ContainerRuntime implements Container {
 
     @Override
     public void propose(String key, JsonValue value) {
-        requireWritable();
-        connection.propose(key, value);
+        state.requireWritable();
+        if (connection.state() != ConnectionState.CONNECTED) {
+            throw new IllegalStateException("not connected");
+        }
+        flush();
+        JsonObject proposal = JsonObject.builder().put("key", key).put("value", value).build();
+        connection.whenWriting(() -> {
+            noops.sent();
+            connection.send(List.of(OutboundMessage.of(MessageType.PROPOSE, proposal.toJson(), null)),
+                    sequenceNumber());
+        });
     }
 
     @Override
@@ -492,8 +570,8 @@ public final class ContainerRuntime implements Container {
      */
     public void begin(DocumentService document, @Nullable SummaryBase base, int minimumSequenceNumber,
             List<SequencedMessage> logTail, @Nullable Outcome<? super ContainerRuntime> loading) {
-        service = document;
-        connection.start(document, loading);
+        connection.start(document, this,
+                loading == null ? null : Outcome.then(loading, loaded -> loading.succeeded(this)));
         summarizer.start(document, base);
         history.start(base);
         deltas.start(document, base == null ? 0 : base.sequenceNumber(), minimumSequenceNumber,
@@ -509,31 +587,11 @@ public final class ContainerRuntime implements Container {
 
     /** Returns whether edits are accepted. */
     public boolean writable() {
-        return !disposed() && !readOnly() && !merging;
-    }
-
-    /** Throws an {@link IllegalStateException} with the reason if edits are not accepted. */
-    void requireWritable() {
-        services.timers().requireThread();
-        requireOpen();
-        if (merging) {
-            throw new IllegalStateException("the draft is being merged");
-        }
-        if (readOnly()) {
-            throw new IllegalStateException("the container is read-only: "
-                    + (services.client().mode() == ConnectionMode.READ ? "the client connected as a reader"
-                            : locked() ? "the document is locked" : "the service does not let this client write"));
-        }
-    }
-
-    private void requireOpen() {
-        if (disposed()) {
-            throw new IllegalStateException("the container is closed");
-        }
+        return state.writable();
     }
 
     public DocumentService service() {
-        DocumentService present = service;
+        DocumentService present = connection.service;
         if (present == null) {
             throw new IllegalStateException("the document is detached: attach it first");
         }

@@ -2,6 +2,11 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.format.AttachSnapshot;
+import dev.thalweg.container.internal.format.DocumentFormat;
 import dev.thalweg.container.internal.summary.SummaryWriter;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
@@ -29,7 +34,7 @@ public final class Creation {
         boolean attached = container.attached();
         String id = container.stores.channelIds.next(store);
         Channel channel = container.stores.create(store, id, type, attached ? -1 : 0);
-        C object = Loader.typed(channel, "channel " + channel.path(), type);
+        C object = Channel.typed(channel, "channel " + channel.path(), type);
         if (attached) {
             JsonObject content = JsonObject.builder().put("id", channel.id())
                     .put("snapshot", AttachSnapshot.write(SummaryWriter.written(channel, object)))

@@ -1,9 +1,14 @@
 package dev.thalweg.container.internal;
 
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.device.StashedEdits;
-import dev.thalweg.container.internal.work.ReturnReasons;
-import dev.thalweg.container.internal.work.UnsentEdits;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStores;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.edits.StoredOperation;
+import dev.thalweg.container.internal.edits.UnsentEdits;
+import dev.thalweg.container.internal.work.Subjects;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChannelOperation;
@@ -71,13 +76,13 @@ final class EditTransfer implements PendingOp.Owner {
         if (!rebased) {
             prepare(container);
         }
-        previous.submissions.late.mark();
+        previous.late.mark();
         send(container, previous.submissions.take());
     }
 
     /* Adapts the pending edits to the last state of the previous container. */
     private void prepare(ContainerRuntime container) {
-        previous.inbound.withDelayedTasks(() -> {
+        previous.tasks.withDelayedTasks(() -> {
             previous.restores.followCopies();
             for (Channel channel : previous.stores.channels()) {
                 if (channel.pendingCount() > 0 && ChannelDriver.positional(channel.object()) != null
@@ -123,7 +128,7 @@ final class EditTransfer implements PendingOp.Owner {
             });
             if (!operations.isEmpty()) {
                 // Copies of a store recognize the batch by its id.
-                container.submissions.pending
+                container.pending
                         .add(new PendingBatch(operations, previous.store.keepsBatches() ? batch.batchId : null));
             }
         }
@@ -132,7 +137,7 @@ final class EditTransfer implements PendingOp.Owner {
         rebased = true;
         takenAt = container.sequenceNumber();
         if (container.dirty()) {
-            container.inbound.resubmit();
+            container.resubmissions.resubmit();
         }
     }
 
@@ -261,7 +266,7 @@ final class EditTransfer implements PendingOp.Owner {
         // A comment goes back with the element that it is about.
         List<String> subject = Subjects.in(edit.marks().value);
         if (container.stores.resolve(edit.owner().path()) == null
-                || subject != null && !container.submissions.late.received.subjects.exists(subject)) {
+                || subject != null && !container.late.received.subjects.exists(subject)) {
             return MISSING;
         }
         written.add(edit.owner().path() + "/" + key(edit));
@@ -306,7 +311,7 @@ final class EditTransfer implements PendingOp.Owner {
     public void acknowledge(PendingOp operation, OperationContext context) {
         ContainerRuntime container = replacing.next;
         if (container != null) {
-            container.inbound.repeated(operation.text(), context);
+            container.operations.repeated(operation.text(), context);
         }
     }
 
@@ -320,7 +325,7 @@ final class EditTransfer implements PendingOp.Owner {
         } else if (next != null) {
             PendingOp renamed = operation instanceof PendingOp.Repeated again
                     && again.edit() instanceof PendingOp.Edit edit
-                            ? previous.connection.comments.rename(edit, next.user())
+                            ? previous.stores.neighbours.comments.rename(edit, next.user())
                             : null;
             next.submissions.submit(renamed == null ? operation : new PendingOp.Repeated(this, renamed));
         }

@@ -3,10 +3,14 @@ package dev.thalweg.container.internal;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.format.DocumentFormat;
+import dev.thalweg.container.internal.format.RootDirectory;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.dds.ChannelAttributes;
 import dev.thalweg.dds.ChannelType;
-import dev.thalweg.dds.SharedObject;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.Loaded;
 import dev.thalweg.driver.DocumentService.StoredSummary;
@@ -64,7 +68,7 @@ public final class Loader {
             paths.put(key, "/" + root.id() + "/" + DocumentFormat.initialChannelId(index++));
         }
         SummaryNode.Tree directory = RootDirectory.write(paths, DocumentFormat.rootDirectoryAttributes());
-        container.stores.add(root, new Channel(container, root.id(), RootDirectory.CHANNEL_ID,
+        container.stores.add(root, new Channel(container.stores.neighbours, root.id(), RootDirectory.CHANNEL_ID,
                 ChannelAttributes.of(RootDirectory.TYPE, "0.1"), null, directory, 0));
         index = 0;
         for (Map.Entry<String, ChannelType<?>> object : schema.objects().entrySet()) {
@@ -80,29 +84,6 @@ public final class Loader {
     public static void load(ContainerServices services, String documentId, ContainerSchema schema,
             Outcome<? super ContainerRuntime> outcome) {
         new Loader(services, documentId, schema, outcome).load();
-    }
-
-    /**
-     * Returns the DDS of a channel.
-     *
-     * @param what the name of the channel in error messages
-     * @throws IllegalArgumentException if the channel is null or of another type
-     */
-    @SuppressWarnings("unchecked")
-    static <C extends SharedObject<?, ?>> C typed(@Nullable Channel channel, String what, ChannelType<C> type) {
-        if (channel == null) {
-            throw new IllegalArgumentException("there is no " + what);
-        }
-        SharedObject<?, ?> object = channel.object();
-        if (object == null && channel.quarantine() != null
-                && channel.attributes().type().equals(type.attributes().type())) {
-            throw new IllegalArgumentException(what + " cannot be read: " + channel.quarantine());
-        }
-        if (object == null || !channel.attributes().type().equals(type.attributes().type())) {
-            throw new IllegalArgumentException(what + " is of type " + channel.attributes().type() + ", not "
-                    + type.attributes().type() + channel.whyUnreadable());
-        }
-        return (C) object;
     }
 
     private void load() {
@@ -162,7 +143,7 @@ public final class Loader {
         ProtocolState protocol = SummaryBase.protocol(stored);
         SummaryNode.Tree tree = CompressedSummary.expand(stored.tree());
         container.quorum.load(protocol);
-        container.inbound.remoteEditAt = protocol.sequenceNumber();
+        container.deltas.remoteEditAt = protocol.sequenceNumber();
         container.parts.load(tree);
         SummaryNode.Tree channels = tree.tree(DocumentFormat.CHANNELS);
         if (channels == null) {

@@ -3,6 +3,9 @@ package dev.thalweg.container.internal;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.edits.InitialObjects;
+import dev.thalweg.container.internal.edits.PendingOp;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
@@ -77,7 +80,7 @@ public final class PartAdditions {
                             + ", which cannot be loaded without a connection: " + scheduled.reason().message()));
         } else if (connected() && !submitting
                 && (opening != null || event instanceof ContainerEvent.ConnectionChanged)) {
-            container.inbound.afterMessage(() -> advance(true));
+            container.tasks.afterMessage(() -> advance(true));
         }
     }
 
@@ -106,14 +109,14 @@ public final class PartAdditions {
 
     /* Adding the objects would hide a wrong id or schema, and could not be undone. */
     private boolean isOfOtherType(List<String> missing) {
-        return !missing.isEmpty() && missing.size() == container.schema.objects().size()
-                && !container.schema.fitsAnyDocument() && !ReservedIds.isReserved(container.documentId());
+        return !missing.isEmpty() && missing.size() == container.state.schema.objects().size()
+                && !container.state.schema.fitsAnyDocument() && !ReservedIds.isReserved(container.documentId());
     }
 
     /* Ends the opening unless the document fits the schema, as far as that is known. */
     private boolean fits(List<String> missing, boolean current) {
         try {
-            for (Map.Entry<String, ChannelType<?>> wanted : container.schema.objects().entrySet()) {
+            for (Map.Entry<String, ChannelType<?>> wanted : container.state.schema.objects().entrySet()) {
                 if (!missing.contains(wanted.getKey()) || current && isOfOtherType(missing)) {
                     container.initial.require(wanted.getKey(), wanted.getValue());
                 }
@@ -130,7 +133,7 @@ public final class PartAdditions {
         double now = container.services.timers().now();
         if (container.readOnly() && isAdding() && !hasEdits()) {
             // The document was locked meanwhile. Its copy in this client must not look edited.
-            Withdrawing.run(container, null);
+            container.withdrawals.discardAll();
         } else if (!keys.isEmpty() && (triedWith == null || !isAdding()
                 && (!triedWith.equals(container.connection.scopes) || now - triedAt > RETRY_MILLIS))) {
             triedWith = container.connection.scopes;
@@ -148,7 +151,8 @@ public final class PartAdditions {
         String alias = InitialObjects.ALIAS + key;
         // Fluid's summarizers load every data store, and know no other package.
         String id = Creation.store(container, List.of("rootDO"), ContainerSchema.builder()
-                .object(InitialObjects.CHANNEL_ID, Objects.requireNonNull(container.schema.objects().get(key))).build())
+                .object(InitialObjects.CHANNEL_ID, Objects.requireNonNull(container.state.schema.objects().get(key)))
+                .build())
                 .path().substring(1);
         Objects.requireNonNull(container.stores.all().get(id)).addsPart = true;
         container.submissions.submit(new PendingOp.Alias(container.stores, alias, id,

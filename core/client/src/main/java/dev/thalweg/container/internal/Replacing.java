@@ -5,10 +5,13 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.work.ReturnReasons;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.container.internal.work.ReturnedState;
-import dev.thalweg.container.internal.work.UnsentEdits;
-import dev.thalweg.container.internal.work.WorkStore;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.EarlierView;
@@ -68,7 +71,7 @@ final class Replacing {
                         restored |= previous.deltas.diverged();
                         recreated = !previous.parts.metadata.sameDocument(container.parts.metadata.value());
                         transfer.forgetSnapshots();
-                        container.schema = previous.schema;
+                        container.state.schema = previous.state.schema;
                         if (!recreated) {
                             // A backup that was restored may be older than an initial object.
                             PartAdditions.follow(container);
@@ -108,12 +111,12 @@ final class Replacing {
 
     private void on(ContainerRuntime container, ContainerEvent event) {
         if (event instanceof ContainerEvent.Sequenced sequenced && !sequenced.local() && isOvertaken(container)) {
-            container.inbound.afterMessage(container::dispose);
+            container.tasks.afterMessage(container::dispose);
         }
         if (!(event instanceof ContainerEvent.Closed closed)) {
             // The change of the state precedes the event with the reason, which decides what happens to the edits.
             if (!container.disposed()) {
-                container.inbound.afterMessage(this::advance);
+                container.tasks.afterMessage(this::advance);
             }
             return;
         }
@@ -130,7 +133,7 @@ final class Replacing {
 
     /* Returns whether a copy of the store has sent a pending batch meanwhile. */
     private static boolean isOvertaken(ContainerRuntime container) {
-        for (PendingBatch batch : container.submissions.pending.batches) {
+        for (PendingBatch batch : container.pending.batches) {
             if (container.parts.recent.has(batch.batchId)) {
                 return true;
             }
@@ -202,7 +205,7 @@ final class Replacing {
 
     private void resume(ContainerRuntime container) {
         sending = false;
-        container.inbound.afterMessage(this::advance);
+        container.tasks.afterMessage(this::advance);
     }
 
     private void handOver(ContainerRuntime container) {
@@ -212,13 +215,14 @@ final class Replacing {
             reason = recreated ? EditTransfer.DELETED : "the service has lost edits that it had acknowledged";
             transfer.unsent.add(0, UnsentEdits.of("/", JsonNull.NULL, ReturnReasons.outdated(reason)));
         }
-        container.submissions.returns.end();
-        var _ = new WorkStore(container);
+        container.returns.end();
+        var _ = new MemoryWorkStore(container);
         container.submissions.ids.count += previous.submissions.ids.count;
         // Neither container has received a message about such a deletion.
         Set<String> ids = new HashSet<>();
         returned.forEach(edit -> ids.add(edit.id()));
-        for (PendingOp.Edit edit : previous.submissions.returns.deletions.missingIn(container, transfer.repeated)) {
+        for (PendingOp.Edit edit : previous.deletions.missingIn(container.deletions, container.stores,
+                transfer.repeated)) {
             if (!ids.contains(edit.marks().id)) {
                 transfer.refuse(edit, ReturnReasons.PLACE_DELETED);
             }
@@ -228,7 +232,14 @@ final class Replacing {
         if (previous.store.isOnDevice()) {
             transfer.unsent.addAll(previous.submissions.refused);
         }
-        previous.submissions.returns.replaced(container, returned, transfer.unsent);
+        previous.returns.replaced(returned);
+        previous.returns.unsent(transfer.unsent);
+        ReturnedStates list = previous.returned;
+        // A store on the device follows the next container by itself.
+        if (list != null && !previous.store.isOnDevice()) {
+            list.continueIn(container);
+            list.forgetUsers();
+        }
         previous.submissions.stored(transfer.refused);
         try {
             listener.on(new Replacement(container, transfer.unsent));
@@ -248,7 +259,7 @@ final class Replacing {
     }
 
     /** Collects what the new container returns. It copies no state, because the previous container shows the edits. */
-    private final class Collector extends WorkStore {
+    private final class Collector extends MemoryWorkStore {
         Collector(ContainerRuntime container) {
             super(container);
         }

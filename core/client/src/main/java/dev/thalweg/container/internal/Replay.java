@@ -2,12 +2,19 @@ package dev.thalweg.container.internal;
 
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.device.ReplayStore;
-import dev.thalweg.container.internal.device.StoredBatch;
-import dev.thalweg.container.internal.device.StoredBatches;
-import dev.thalweg.container.internal.device.StoredCopy;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.edits.Outbox;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.StoredOperation;
+import dev.thalweg.container.internal.format.BatchIds;
+import dev.thalweg.container.internal.format.ChunkReassembler;
+import dev.thalweg.container.internal.format.MessageDecoder;
+import dev.thalweg.container.internal.format.OutboundMessage;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.container.internal.work.ReturnedState;
+import dev.thalweg.container.internal.work.StoredBatch;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonValue;
@@ -52,7 +59,7 @@ public final class Replay {
             current.restore(batch);
         }
         if (!copy.rejected.isEmpty()) {
-            Withdrawing.repeat(current.container, copy.rejected);
+            current.container.withdrawals.repeat(copy.rejected);
             rebuilt = true;
         }
         rebuilt |= advance(copy.end());
@@ -87,7 +94,7 @@ public final class Replay {
         theirs.current.copy.replaceUnsent(List.of());
         theirs.rebase();
         theirs.current.container.dispose();
-        current.container.submissions.returns.rearrange(null, () -> {
+        current.container.returns.rearrange(null, () -> {
             for (StoredBatch batch : other.batches) {
                 StoredBatch moved = batch.movedTo(end, batch.operations);
                 current.restore(moved);
@@ -97,10 +104,23 @@ public final class Replay {
         copy.addUnsent(other.unsent);
     }
 
+    /** Returns a closed container with the state of a replay. Without one, the current container is all there is. */
+    public static ContainerRuntime document(@Nullable Replay replay, ContainerRuntime current,
+            List<UnsentEdit> unsent) {
+        if (replay == null) {
+            return current;
+        }
+        ContainerRuntime container = replay.result().container;
+        StoredBlobs.makeReadable(container, unsent);
+        container.parts.blobs.cache = current.parts.blobs.cache;
+        container.dispose();
+        return container;
+    }
+
     /* Applies the pending batches of another container as if they were sequenced. */
     private void receive(ContainerRuntime other) throws ProtocolException {
         int end = copy.end();
-        for (PendingBatch batch : other.submissions.pending.batches) {
+        for (PendingBatch batch : other.pending.batches) {
             List<PendingOp> applied = new ArrayList<>(batch.operations);
             // Ids would become final with values that the service does not give them.
             applied.removeIf(each -> StoredBatches.isWithheld(each) || each instanceof PendingOp.Allocate);
@@ -173,10 +193,10 @@ public final class Replay {
         StoredBatches stopped = current;
         int before = stopped.conflictAt - 1;
         List<StoredBatch> all = withoutLeftOut(stopped, before);
-        Set<@Nullable String> unplaced = stopped.container.submissions.returns.deletions.unplacedBatches();
+        Set<@Nullable String> unplaced = stopped.container.deletions.unplacedBatches();
         stopped.container.dispose();
         int first = 0;
-        while (first < all.size() && !StoredBatch.contains(stopped.conflicting, all.get(first).id)) {
+        while (first < all.size() && !BatchIds.contains(stopped.conflicting, all.get(first).id)) {
             first++;
         }
         int after = skip(all, first, stopped.conflicting);
@@ -215,12 +235,12 @@ public final class Replay {
         conflict.restoreLater(conflict.needsComparison() ? load(before, all, first) : null);
         // In the sequenced order, a removal can follow the move that had brought its node back.
         List<PendingOp> placed = new ArrayList<>();
-        for (PendingBatch batch : current.container.submissions.pending.batches) {
+        for (PendingBatch batch : current.container.pending.batches) {
             if (!unplaced.contains(batch.batchId)) {
                 placed.addAll(batch.operations);
             }
         }
-        current.container.submissions.returns.returnUnplaced(List.of(), placed, new ReturnedState(copy.atLastEdit()));
+        current.container.returns.returnUnplaced(List.of(), placed, new ReturnedState(copy.atLastEdit()));
     }
 
     /*
@@ -232,12 +252,12 @@ public final class Replay {
         List<StoredBatch> all = stopped.rebase(before, before);
         List<String> ids = new ArrayList<>();
         all.forEach(batch -> ids.add(batch.id));
-        ids.removeIf(id -> StoredBatch.distance(id, stopped.conflicting.batchId()) <= 0);
+        ids.removeIf(id -> BatchIds.distance(id, stopped.conflicting.batchId()) <= 0);
         if (ids.isEmpty()) {
             return all;
         }
         StoredBatches rest = load(before, all, all.size());
-        Withdrawing.repeat(rest.container, ids);
+        rest.container.withdrawals.repeat(ids);
         rest.container.dispose();
         for (StoredBatch batch : all) {
             if (rest.copy.indexOf(batch.id) < 0) {
@@ -270,7 +290,7 @@ public final class Replay {
 
     private static int skip(List<StoredBatch> batches, int from, MessageDecoder.Marks marks) {
         int next = from;
-        while (next < batches.size() && StoredBatch.contains(marks, batches.get(next).id)) {
+        while (next < batches.size() && BatchIds.contains(marks, batches.get(next).id)) {
             next++;
         }
         return next;

@@ -1,25 +1,32 @@
 /**
- * The runtime of a container. Start with {@code ContainerRuntime}, which holds its parts. Sending, receiving and
- * channels call each other, so they share this package. The subpackages have what only some containers need, and also
- * call back into the runtime.
+ * The runtime of a container. It has layers, and a layer uses only those before it in this list, which {@code
+ * PackageCyclesTest} checks:
  *
- * <p>The classes by their job, each list beginning with the one to read first:
+ * <ol>
+ * <li>{@code format} reads and writes messages and summaries.
+ * <li>{@code connection} connects to the service, and delivers its messages in order.
+ * <li>{@code edits} has the channels, and sends their operations.
+ * <li>{@code work} takes back the edits that must not be stored, and collects them for their author.
+ * <li>{@code summary} writes summaries.
+ * <li>{@code inbound} reacts to what the service sends.
+ * <li>This package creates, loads and replaces containers.
+ * <li>{@code replica}, {@code versions} and {@code device} are features that work with whole containers.
+ * </ol>
+ *
+ * <p>Start with {@code ContainerRuntime}. It creates the objects of the first six layers, and passes each the neighbours that it
+ * needs. A layer calls a later one only through an interface of its own, such as {@code ConnectionHandler}.
+ *
+ * <p>The other classes of this package make a container from something else:
  *
  * <dl>
- * <dt>Opening and creating
- * <dd>{@code Loader}, {@code NamedDocuments}, {@code Attaching}, {@code InitialObjects}, {@code PartAdditions}
- * <dt>Contents
- * <dd>{@code DataStores}, {@code Channel}, {@code Creation}, {@code AttachmentBlobs}, {@code DocumentFormat}
- * <dt>Connection
- * <dd>{@code Connection}, {@code AudienceState}, {@code QuorumState}, {@code Signals}
- * <dt>Sending
- * <dd>{@code Submissions}, {@code Outbox}, {@code PendingState}, {@code OpCompressor}, {@code ResubmissionWork}
- * <dt>Receiving
- * <dd>{@code DeltaManager}, {@code Inbound}, {@code MessageDecoder}, {@code RecentBatches}
- * <dt>Rejections and late edits
- * <dd>{@code Nacks}, {@code Withdrawing}, {@code Deferrals}, {@code SendWindow}, {@code LateEdits}
- * <dt>A log that was deleted, restored or erased
- * <dd>{@code Replacing}, {@code LogIdentity}, {@code Reloading}
+ * <dt>From a schema or from the service
+ * <dd>{@code Loader}, {@code NamedDocuments}, {@code Attaching}, {@code PartAdditions}
+ * <dt>From a container whose log was deleted, restored or erased
+ * <dd>{@code Replacing}, {@code EditTransfer}
+ * <dt>From a stored copy
+ * <dd>{@code Replay}, {@code StoredBatches}, {@code ConflictingBatches}
+ * <dt>For the state that shows returned work
+ * <dd>{@code ReturnedStates}, {@code PresentState}
  * </dl>
  */
 @NullMarked

@@ -1,6 +1,6 @@
 package dev.thalweg.history.internal;
 
-import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.container.internal.format.RestoreClient;
 import dev.thalweg.history.internal.HistorySource.Base;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;

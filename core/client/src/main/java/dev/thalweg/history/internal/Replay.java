@@ -2,7 +2,7 @@ package dev.thalweg.history.internal;
 
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.EditTooLarge;
+import dev.thalweg.container.internal.edits.EditTooLarge;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.MemoryEstimate;
 import dev.thalweg.container.internal.replica.ReplicaSource;

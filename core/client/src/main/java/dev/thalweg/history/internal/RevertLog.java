@@ -1,8 +1,8 @@
 package dev.thalweg.history.internal;
 
 import dev.thalweg.container.Quorum;
-import dev.thalweg.container.internal.EditTooLarge;
-import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.container.internal.edits.EditTooLarge;
+import dev.thalweg.container.internal.format.RestoreClient;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.ReplicaTooLarge;
 import dev.thalweg.json.JsonObject;

@@ -3,7 +3,7 @@ package dev.thalweg.history.internal;
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.bytes.internal.Hex;
 import dev.thalweg.bytes.internal.Sha256;
-import dev.thalweg.container.internal.EditTooLarge;
+import dev.thalweg.container.internal.edits.EditTooLarge;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.ReplicaTooLarge;
 import dev.thalweg.container.internal.replica.SimulatedEdit;

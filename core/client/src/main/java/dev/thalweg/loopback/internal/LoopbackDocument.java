@@ -1,6 +1,6 @@
 package dev.thalweg.loopback.internal;
 
-import dev.thalweg.container.internal.Rebasing;
+import dev.thalweg.container.internal.format.Rebasing;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.SummaryVersion;

@@ -5,7 +5,7 @@ import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.container.internal.replica.ReplicaSource;
-import dev.thalweg.container.internal.summary.SubstituteSummary;
+import dev.thalweg.container.internal.replica.SubstituteSummary;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonObject;

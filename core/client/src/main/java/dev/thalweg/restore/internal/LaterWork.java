@@ -2,8 +2,8 @@ package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.EditMarks;
-import dev.thalweg.container.internal.EncodedHandles;
+import dev.thalweg.container.internal.format.EditMarks;
+import dev.thalweg.container.internal.format.EncodedHandles;
 import dev.thalweg.container.internal.replica.ReplicaObserver;
 import dev.thalweg.container.internal.replica.ReplicaOperation;
 import dev.thalweg.dds.Handle;

@@ -92,7 +92,7 @@ public final class RestoreMemory {
     /** Counts the operations of a container in place of those of the previous one. */
     void countOperations(Container container) {
         operations.set(0);
-        ContainerRuntime.of(container).submissions.meter = !isLimited() ? null
+        ContainerRuntime.of(container).limits.meter = !isLimited() ? null
                 : envelope -> operations.add(COPIES_OF_OPERATION * MemoryEstimate.of(envelope));
     }
 

@@ -1,6 +1,6 @@
 package dev.thalweg.restore.internal;
 
-import dev.thalweg.container.internal.EditTooLarge;
+import dev.thalweg.container.internal.edits.EditTooLarge;
 import dev.thalweg.platform.Failure;
 
 /** Ends a restore or its preview before anything is sent. */

@@ -2,7 +2,7 @@ package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.container.internal.format.RestoreClient;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.SimulatedEdit;
 import dev.thalweg.dds.ChannelDriver;

@@ -3,7 +3,7 @@ package dev.thalweg.restore.internal;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.StoredComments;
+import dev.thalweg.container.internal.format.StoredComments;
 import dev.thalweg.container.internal.replica.ContainerParts;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.MemoryEstimate;

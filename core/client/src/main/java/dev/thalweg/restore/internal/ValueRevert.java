@@ -1,6 +1,6 @@
 package dev.thalweg.restore.internal;
 
-import dev.thalweg.container.internal.EncodedHandles;
+import dev.thalweg.container.internal.format.EncodedHandles;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.cell.SharedCell;

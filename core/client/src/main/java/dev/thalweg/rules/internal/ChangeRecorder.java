@@ -3,7 +3,7 @@ package dev.thalweg.rules.internal;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.EditMarks;
+import dev.thalweg.container.internal.format.EditMarks;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.container.internal.replica.ReplicaObserver;

@@ -1,8 +1,8 @@
 package dev.thalweg.schema.internal;
 
 import dev.thalweg.container.Resolved;
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.edits.Channel;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
@@ -46,7 +46,7 @@ public final class NodeCopy {
         this.node = node;
         this.writers = writers;
         Channel tree = channel(node);
-        container = tree.container;
+        container = ContainerRuntime.of(tree.container());
         staying = new HashSet<>(container.initial.all().values());
         staying.add(tree);
     }
@@ -108,7 +108,7 @@ public final class NodeCopy {
     }
 
     private void requireSameDocument(TreeNode target) {
-        if (container != channel(target).container) {
+        if (!container.equals(channel(target).container())) {
             throw new IllegalArgumentException(
                     "the node of type " + node.type() + " can be copied only within its document");
         }

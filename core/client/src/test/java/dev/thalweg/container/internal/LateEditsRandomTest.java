@@ -12,6 +12,7 @@ import dev.thalweg.container.LateScript;
 import dev.thalweg.container.LateScript.Action;
 import dev.thalweg.container.Rig;
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.container.internal.edits.ReturnReasons;
 import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
@@ -190,7 +191,7 @@ class LateEditsRandomTest {
                     && container.sequenceNumber() == saved.container().sequenceNumber());
             peer.link.pause();
             List<String> codes = peer.rejected.stream().map(rejected -> String.valueOf(rejected.code())).toList();
-            oracle.synchronizedWith(index, saved.read(), returned, codes.contains(LateCheck.REMOVAL));
+            oracle.synchronizedWith(index, saved.read(), returned, codes.contains(ReturnReasons.LATE_REMOVAL));
             trace(index + " synchronizes, with " + codes, saved);
             assertThat(document.read()).isEqualTo(saved.read());
             peer.rejected.clear();

@@ -41,7 +41,7 @@ public interface RepeatingKernel extends PositionalKernel {
     boolean prepareResubmission(Predicate<JsonValue> more);
 
     /** Returns whether the operations of a resubmission are only encoded when they are read, as after a rejection. */
-    boolean encodesLate();
+    boolean encodesLazily();
 
     /** The same as {@link dev.thalweg.dds.internal.Kernel#resubmit}. */
     ChannelOperation resubmit(ChannelOperation operation);

@@ -1,7 +1,7 @@
 package dev.thalweg.jvm.internal.client;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.ServiceAudience;
+import dev.thalweg.container.internal.connection.ServiceAudience;
 import dev.thalweg.jvm.PresenceValue;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;

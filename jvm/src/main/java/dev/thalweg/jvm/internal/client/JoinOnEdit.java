@@ -1,7 +1,7 @@
 package dev.thalweg.jvm.internal.client;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.DeferredJoin;
+import dev.thalweg.container.internal.connection.DeferredJoin;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.queue.ConsensusQueue;

@@ -4,12 +4,12 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.PendingBatch;
-import dev.thalweg.container.internal.PendingOp;
-import dev.thalweg.container.internal.Submissions;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.edits.Submissions;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.container.internal.work.ReturnClaims;
-import dev.thalweg.container.internal.work.ReturnReasons;
-import dev.thalweg.container.internal.work.UnsentEdits;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.jvm.EditOutcome;
@@ -74,7 +74,7 @@ final class SubmittedEdits implements ReturnClaims {
     /** Called with the first container, and with each that replaces it. */
     void follow(Container next) {
         container = ContainerRuntime.of(next);
-        var returns = container.submissions.returns;
+        var returns = container.returns;
         returns.claims = this;
         // A container that a store has rebuilt can have returned work already.
         if (returns.list != null) {

@@ -1,6 +1,6 @@
 package dev.thalweg.server.internal.session;
 
-import dev.thalweg.container.internal.Rebasing;
+import dev.thalweg.container.internal.format.Rebasing;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.ContainerSize;
 import dev.thalweg.container.internal.replica.Decision;

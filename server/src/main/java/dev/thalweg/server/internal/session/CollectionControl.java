@@ -1,6 +1,6 @@
 package dev.thalweg.server.internal.session;
 
-import dev.thalweg.container.internal.GarbageState;
+import dev.thalweg.container.internal.format.GarbageState;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.internal.session.DocumentTask.OpenDocument;

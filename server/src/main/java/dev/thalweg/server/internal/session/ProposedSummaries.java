@@ -2,8 +2,8 @@ package dev.thalweg.server.internal.session;
 
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.ContainerSummaries.Content;
-import dev.thalweg.container.internal.summary.SubstituteSummary;
-import dev.thalweg.container.internal.summary.SubstituteSummary.Parent;
+import dev.thalweg.container.internal.replica.SubstituteSummary;
+import dev.thalweg.container.internal.replica.SubstituteSummary.Parent;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.storage.DocumentKey;

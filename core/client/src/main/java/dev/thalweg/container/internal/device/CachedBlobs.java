@@ -1,6 +1,6 @@
 package dev.thalweg.container.internal.device;
 
-import dev.thalweg.container.internal.AttachmentBlobs;
+import dev.thalweg.container.internal.edits.AttachmentBlobs;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;

@@ -3,6 +3,8 @@ package dev.thalweg.container.internal.device;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.StoredBlobs;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;

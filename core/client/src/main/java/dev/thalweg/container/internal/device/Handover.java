@@ -5,11 +5,12 @@ import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.UnsentWork;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.Replay;
-import dev.thalweg.container.internal.work.ReturnReasons;
+import dev.thalweg.container.internal.ReturnedStates;
+import dev.thalweg.container.internal.StoredBlobs;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.container.internal.work.ReturnedState;
-import dev.thalweg.container.internal.work.ReturnedStates;
-import dev.thalweg.container.internal.work.Returns;
-import dev.thalweg.container.internal.work.UnsentEdits;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
@@ -170,7 +171,7 @@ final class Handover {
         if (copy.batches.isEmpty()) {
             return;
         }
-        List<UnsentEdit> edits = owner.container().submissions.returns.pendingEdits(reason);
+        List<UnsentEdit> edits = owner.container().returns.pendingEdits(reason);
         copy.keep(copy.upTo(copy.end()));
         copy.addUnsent(edits);
         copy.replaceBatches(new ArrayList<>());
@@ -188,7 +189,7 @@ final class Handover {
     /* Returns a closed container with the state of a copy. If that is damaged, the current one is all there is. */
     private ContainerRuntime document(StoredCopy state) {
         Replay replay = state.base == null ? null : owner.opening.replay(state.upTo(state.end()));
-        return Returns.document(replay, owner.container(), copy.unsent);
+        return Replay.document(replay, owner.container(), copy.unsent);
     }
 
     private <T> void call(@Nullable BiConsumer<T, Outcome<Boolean>> listener, T value, Outcome<Boolean> outcome) {

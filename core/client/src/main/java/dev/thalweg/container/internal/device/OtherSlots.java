@@ -2,6 +2,8 @@ package dev.thalweg.container.internal.device;
 
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.StoredBatches;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
 import java.util.ArrayList;

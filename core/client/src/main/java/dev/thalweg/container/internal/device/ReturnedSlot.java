@@ -1,5 +1,6 @@
 package dev.thalweg.container.internal.device;
 
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;

@@ -2,11 +2,13 @@ package dev.thalweg.container.internal.device;
 
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.Outbox;
-import dev.thalweg.container.internal.StoredOperation;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.edits.Outbox;
+import dev.thalweg.container.internal.edits.StoredOperation;
+import dev.thalweg.container.internal.edits.UnsentEdits;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.container.internal.work.ReturnedState;
-import dev.thalweg.container.internal.work.UnsentEdits;
+import dev.thalweg.container.internal.work.StoredBatch;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;

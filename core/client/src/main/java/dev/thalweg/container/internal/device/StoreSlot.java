@@ -1,10 +1,12 @@
 package dev.thalweg.container.internal.device;
 
-import dev.thalweg.container.internal.Outbox;
+import dev.thalweg.container.internal.edits.Outbox;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.StreamExtent;

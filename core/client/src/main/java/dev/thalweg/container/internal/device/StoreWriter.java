@@ -1,8 +1,10 @@
 package dev.thalweg.container.internal.device;
 
-import dev.thalweg.container.internal.Connection;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.StoredSummaries;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.format.SummaryBase;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;

@@ -8,15 +8,20 @@ import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.Replacement;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.UnsentWork;
-import dev.thalweg.container.internal.Channel;
-import dev.thalweg.container.internal.Connection;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.LogIdentity;
-import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.container.internal.PartAdditions;
 import dev.thalweg.container.internal.Replay;
+import dev.thalweg.container.internal.ReplayStore;
+import dev.thalweg.container.internal.StoredBatches;
+import dev.thalweg.container.internal.StoredBlobs;
+import dev.thalweg.container.internal.StoredSummaries;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.connection.LogIdentity;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.Outbox;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.container.internal.work.ReturnedState;
-import dev.thalweg.container.internal.work.UnsentEdits;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.driver.internal.DocumentUrl;
@@ -323,7 +328,7 @@ public final class StoredContainer {
     }
 
     private void continueIn(StoredBatches next, boolean loaded) {
-        container().submissions.returns.end();
+        container().returns.end();
         var _ = new ReplayStore(batches, copy);
         batches.copy = new StoredCopy();
         batches = next;
@@ -542,17 +547,17 @@ public final class StoredContainer {
         }
 
         @Override
-        void changed(boolean urgent) {
+        public void changed(boolean urgent) {
             writer.changed(urgent);
         }
 
         @Override
-        void conflict() {
+        public void conflict() {
             resolveConflict();
         }
 
         @Override
-        void refused(Failure failure) {
+        public void refused(Failure failure) {
             opening.failures.add(failure);
             if (!failure.retryable()) {
                 finalRefusals++;

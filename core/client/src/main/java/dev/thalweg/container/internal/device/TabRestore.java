@@ -2,16 +2,20 @@ package dev.thalweg.container.internal.device;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.BatchStore;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.Outbox;
 import dev.thalweg.container.internal.PartAdditions;
 import dev.thalweg.container.internal.Replay;
-import dev.thalweg.container.internal.StoredOperation;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.ReturnedStates;
+import dev.thalweg.container.internal.StoredBatches;
+import dev.thalweg.container.internal.edits.EditDescriptions;
+import dev.thalweg.container.internal.edits.Outbox;
+import dev.thalweg.container.internal.edits.StoredOperation;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.container.internal.versions.DocumentVersions;
-import dev.thalweg.container.internal.work.EditDescriptions;
 import dev.thalweg.container.internal.work.ReturnedState;
-import dev.thalweg.container.internal.work.ReturnedStates;
+import dev.thalweg.container.internal.work.StoredBatch;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonCasts;
@@ -198,7 +202,7 @@ final class TabRestore {
                     copy.addUnprocessed(
                             Outbox.part(history.messages, copy.messages.size(), history.messages.size()));
                     if (replay == null) {
-                        replay = new Replay(loaded.services, loaded.documentId(), loaded.schema, copy);
+                        replay = new Replay(loaded.services, loaded.documentId(), loaded.state.schema, copy);
                         first = copy;
                     } else {
                         replay.merge(copy);
@@ -263,7 +267,7 @@ final class TabRestore {
         ReturnedStates states = container.store.returned();
         for (ReturnedState state : returned) {
             state.history = state.document.base == null ? null : state.document;
-            if (container.submissions.returns.isOpen(state)) {
+            if (container.returns.isOpen(state)) {
                 states.began(state);
             } else {
                 states.offer(container, state);

@@ -3,11 +3,14 @@ package dev.thalweg.container.internal.device;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.Connection;
+import dev.thalweg.container.internal.BatchStore;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.StoredOperation;
+import dev.thalweg.container.internal.ReturnedStates;
+import dev.thalweg.container.internal.StoredBatches;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.edits.StoredOperation;
 import dev.thalweg.container.internal.work.ReturnedState;
-import dev.thalweg.container.internal.work.ReturnedStates;
+import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -98,7 +101,7 @@ public final class TabWork extends BatchStore {
     private void on(ContainerEvent event) {
         if (event instanceof ContainerEvent.Sequenced && batches.conflictAt > 0) {
             // Without the messages, no container can be built in which that batch is remote.
-            container.inbound.afterMessage(() -> container.connection
+            container.tasks.afterMessage(() -> container.connection
                     .unreadable(Failure.permanent(Connection.GONE, "another page has sent the same edits")));
         } else if (event instanceof ContainerEvent.Closed closed) {
             outdated = closed.failure().code() == Connection.GONE;
@@ -112,8 +115,8 @@ public final class TabWork extends BatchStore {
     }
 
     @Override
-    void changed(boolean urgent) {
-        if (copy.batches.size() > container.pendingCount() + container.submissions.pending.batches.size()
+    public void changed(boolean urgent) {
+        if (copy.batches.size() > container.pendingCount() + container.pending.batches.size()
                 + MAX_ACKNOWLEDGED) {
             copy.replaceBatches(new ArrayList<>());
             truncated = copy.batchReplacements;
@@ -167,7 +170,7 @@ public final class TabWork extends BatchStore {
             write(state.history, state.edits, writer.beginObject()).endObject();
         }
         if (pending == null && hasPending()) {
-            write(null, container.submissions.returns.pendingEdits(NOT_RESTORED), writer.beginObject()).endObject();
+            write(null, container.returns.pendingEdits(NOT_RESTORED), writer.beginObject()).endObject();
         }
         return writer.endArray().endObject().toString();
     }

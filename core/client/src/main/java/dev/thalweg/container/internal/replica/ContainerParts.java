@@ -1,13 +1,12 @@
 package dev.thalweg.container.internal.replica;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DataStore;
-import dev.thalweg.container.internal.DocumentFormat;
-import dev.thalweg.container.internal.InitialObjects;
-import dev.thalweg.container.internal.References;
-import dev.thalweg.container.internal.RootDirectory;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.edits.InitialObjects;
+import dev.thalweg.container.internal.format.DocumentFormat;
+import dev.thalweg.container.internal.format.RootDirectory;
 import dev.thalweg.container.internal.summary.SummaryWriter;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonCasts;

@@ -1,13 +1,11 @@
 package dev.thalweg.container.internal.replica;
 
-import dev.thalweg.container.internal.Channel;
-import dev.thalweg.container.internal.ChunkReassembler;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DataStore;
-import dev.thalweg.container.internal.MessageDecoder;
-import dev.thalweg.container.internal.References;
-import dev.thalweg.container.internal.StoredComments;
-import dev.thalweg.container.internal.work.DeletedWork;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.format.ChunkReassembler;
+import dev.thalweg.container.internal.format.MessageDecoder;
+import dev.thalweg.container.internal.format.StoredComments;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
@@ -66,7 +64,7 @@ public final class ContainerPast {
      * @return why no summary can be written, or null if one can
      */
     public @Nullable String forgetEdits(int until) {
-        String refusal = container.inbound.insideBatch() ? "a batch has been sequenced only partially"
+        String refusal = container.operations.insideBatch() ? "a batch has been sequenced only partially"
                 : replica.summaries().unreadable();
         refusal = refusal == null ? replica.unreadable(null) : refusal;
         int minimum = Math.max(until, container.minimumSequenceNumber());
@@ -223,12 +221,11 @@ public final class ContainerPast {
         var _ = replica.apply(message);
         repetitions.forEach(each -> each.applied(message.sequenceNumber()));
         // Nor does anybody see what an undo brings back into a structure that has been deleted since the point.
-        DeletedWork deletions = container.submissions.returns.deletions;
-        deletions.renew();
+        container.handles.renew();
         for (ReplicaOperation operation : operations) {
             Channel channel = container.stores.resolve(Garbage.target(operation));
             if (channel != null && channel.attachedAt() <= point && mayRepeatDeleted(operation.edit())
-                    && channel.key() == null && deletions.isDetached(channel)) {
+                    && channel.key() == null && container.handles.isDetached(channel)) {
                 lastEditOfDeleted = followed;
             }
         }

@@ -4,19 +4,19 @@ import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.Channel;
-import dev.thalweg.container.internal.ChunkReassembler;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DataStore;
-import dev.thalweg.container.internal.Inbound;
-import dev.thalweg.container.internal.LateCheck;
 import dev.thalweg.container.internal.Loader;
-import dev.thalweg.container.internal.MessageDecoder;
-import dev.thalweg.container.internal.ReceivedEdits;
-import dev.thalweg.container.internal.RecentBatches;
 import dev.thalweg.container.internal.Unconnected;
+import dev.thalweg.container.internal.connection.Interceptor;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.format.BatchIds;
+import dev.thalweg.container.internal.format.ChunkReassembler;
+import dev.thalweg.container.internal.format.MessageDecoder;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.container.internal.replica.ReplicaProblem.Kind;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.work.LateCheck;
+import dev.thalweg.container.internal.work.ReceivedEdits;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.JsonNumber;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * It applies messages with the same code as every client, and takes what that code reports for the problems of a batch.
  * So the service refuses exactly what would have been ignored by clients, or quarantined a channel.
  */
-public final class ContainerReplica implements Inbound.Interceptor {
+public final class ContainerReplica implements Interceptor {
     final ContainerRuntime container;
     /** The summary from which it was loaded. */
     final SummaryBase base;
@@ -93,7 +93,7 @@ public final class ContainerReplica implements Inbound.Interceptor {
         copies = new RecentCopies(container, base.sequenceNumber());
         garbage = new Garbage(container, tree, base.sequenceNumber());
         observers.add(garbage);
-        container.inbound.interceptor = this;
+        container.state.interceptor = this;
         container.writer.ofService = true;
         container.subscribe(event -> note(checks.problemOf(event)));
         container.begin(surroundings, base, SummaryBase.protocol(source.summary()).minimumSequenceNumber(), List.of(),
@@ -308,7 +308,7 @@ public final class ContainerReplica implements Inbound.Interceptor {
             observer.before(operation);
         }
         try {
-            container.inbound.apply(envelope, context);
+            container.operations.apply(envelope, context);
         } catch (RuntimeException e) {
             // It would fail in every client, and again each time that it is sent.
             note(checks.thrown(e));
@@ -457,7 +457,7 @@ public final class ContainerReplica implements Inbound.Interceptor {
         @Override
         public String id() {
             String explicit = first.batchId();
-            return explicit != null ? explicit : RecentBatches.id(String.valueOf(messages.get(0).clientId()), firstCsn);
+            return explicit != null ? explicit : BatchIds.id(String.valueOf(messages.get(0).clientId()), firstCsn);
         }
 
         @Override
@@ -494,7 +494,7 @@ public final class ContainerReplica implements Inbound.Interceptor {
             String clientId = String.valueOf(message.clientId());
             int reference = message.referenceSequenceNumber();
             // A summary does not tell where others have edited.
-            missed = container.submissions.late.received.since(clientId, reference, reference < base.sequenceNumber()
+            missed = container.late.received.since(clientId, reference, reference < base.sequenceNumber()
                     && container.parts.recent.hasOtherAfter(reference, clientId, first.batchId()), byFirstRules);
             // A batch that is sent again gets only the exact check, so that a wrong forecast cannot hold it up for ever.
             if (problem == null && !isOvertaken(first) && new LateForecast(container, operations, missed).isLate()) {
@@ -526,7 +526,7 @@ public final class ContainerReplica implements Inbound.Interceptor {
             applying = this;
             found = problem;
             bytes += size.bytes();
-            ReceivedEdits received = container.submissions.late.received;
+            ReceivedEdits received = container.late.received;
             try {
                 received.check(missed);
                 for (int i = 0; i < messages.size() && (found == null || !found.refuses()); i++) {

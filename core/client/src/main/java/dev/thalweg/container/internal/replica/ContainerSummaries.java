@@ -1,10 +1,10 @@
 package dev.thalweg.container.internal.replica;
 
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DataStore;
-import dev.thalweg.container.internal.DocumentFormat;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.format.DocumentFormat;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.IdCompressor;
 import dev.thalweg.json.JsonArray;
@@ -75,7 +75,7 @@ public final class ContainerSummaries {
      */
     public @Nullable String prepare(int previous) {
         return previous > container.sequenceNumber() ? "there is a newer one"
-                : container.inbound.insideBatch() ? "a batch has been sequenced only partially"
+                : container.operations.insideBatch() ? "a batch has been sequenced only partially"
                         : container.stores.prepareSummary(previous);
     }
 

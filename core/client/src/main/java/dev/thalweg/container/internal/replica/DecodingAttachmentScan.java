@@ -1,7 +1,7 @@
 package dev.thalweg.container.internal.replica;
 
-import dev.thalweg.container.internal.ChunkReassembler;
-import dev.thalweg.container.internal.MessageDecoder;
+import dev.thalweg.container.internal.format.ChunkReassembler;
+import dev.thalweg.container.internal.format.MessageDecoder;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.SequencedMessage;

@@ -1,7 +1,7 @@
 package dev.thalweg.container.internal.replica;
 
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.container.internal.OpCompressor;
+import dev.thalweg.container.internal.format.OpCompressor;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.lz4.internal.Lz4Frame;
 import dev.thalweg.protocol.SequencedMessage;

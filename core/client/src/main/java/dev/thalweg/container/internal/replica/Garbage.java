@@ -2,11 +2,9 @@ package dev.thalweg.container.internal.replica;
 
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DocumentFormat;
-import dev.thalweg.container.internal.EncodedHandles;
-import dev.thalweg.container.internal.GarbageState;
-import dev.thalweg.container.internal.References;
-import dev.thalweg.container.internal.summary.SubstituteSummary;
+import dev.thalweg.container.internal.format.DocumentFormat;
+import dev.thalweg.container.internal.format.EncodedHandles;
+import dev.thalweg.container.internal.format.GarbageState;
 import dev.thalweg.container.internal.summary.SummaryWriter;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.json.JsonArray;

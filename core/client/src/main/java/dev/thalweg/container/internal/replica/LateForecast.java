@@ -1,10 +1,10 @@
 package dev.thalweg.container.internal.replica;
 
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.EditMarks;
-import dev.thalweg.container.internal.EncodedHandles;
-import dev.thalweg.container.internal.LateCheck;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.format.EditMarks;
+import dev.thalweg.container.internal.format.EncodedHandles;
+import dev.thalweg.container.internal.work.LateCheck;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.dds.internal.Kernel;

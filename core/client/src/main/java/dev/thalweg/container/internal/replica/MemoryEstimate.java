@@ -1,7 +1,7 @@
 package dev.thalweg.container.internal.replica;
 
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.edits.Channel;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.tree.TreeNode;

@@ -1,9 +1,9 @@
 package dev.thalweg.container.internal.replica;
 
 import dev.thalweg.container.Quorum;
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.format.RestoreClient;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EditContext;

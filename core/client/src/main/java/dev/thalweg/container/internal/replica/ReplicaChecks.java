@@ -2,9 +2,9 @@ package dev.thalweg.container.internal.replica;
 
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.Quorum;
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DataStore;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
 import dev.thalweg.container.internal.replica.ReplicaProblem.Kind;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.TreeChannelType;

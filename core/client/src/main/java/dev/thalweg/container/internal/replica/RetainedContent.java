@@ -1,8 +1,8 @@
 package dev.thalweg.container.internal.replica;
 
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.StoredComments;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.format.StoredComments;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.RetainingKernel;

@@ -1,9 +1,12 @@
 package dev.thalweg.container.internal.summary;
 
 import dev.thalweg.container.ConnectionState;
+import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.Quorum;
 import dev.thalweg.container.SummaryPolicy;
-import dev.thalweg.container.internal.ContainerRuntime;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.connection.QuorumState;
+import dev.thalweg.container.internal.edits.Submissions;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Client;
 import java.util.Map;
@@ -42,13 +45,19 @@ public final class Election {
     /** Runs when the service starts or stops writing the summaries, which can change the elected client. */
     public Runnable resumed = () -> {};
 
-    private final ContainerRuntime container;
+    private final ContainerServices services;
+    private final QuorumState quorum;
+    private final Connection connection;
+    private final Submissions submissions;
     private int operations;
     /* The client id of the connection on which the service has taken over. The next one may lead to another service. */
     private @Nullable String relieved;
 
-    public Election(ContainerRuntime container) {
-        this.container = container;
+    public Election(ContainerServices services, QuorumState quorum, Connection connection, Submissions submissions) {
+        this.services = services;
+        this.quorum = quorum;
+        this.connection = connection;
+        this.submissions = submissions;
     }
 
     /** Called when an operation has been processed. */
@@ -65,19 +74,19 @@ public final class Election {
 
     /** Called when the service announces whether it writes the summaries. */
     public void serviceWrites(boolean writes) {
-        relieved = writes ? container.connection.clientId() : null;
+        relieved = writes ? connection.clientId() : null;
         resumed.run();
     }
 
     /** Returns whether this client is the elected summarizer. */
-    boolean elected() {
-        String own = container.connection.clientId();
+    public boolean elected() {
+        String own = connection.clientId();
         return own != null && own.equals(eldest(false));
     }
 
     /** Returns whether a client of type summarizer is connected. */
-    boolean summarizerPresent() {
-        for (Quorum.Member member : container.quorum.members().values()) {
+    public boolean summarizerPresent() {
+        for (Quorum.Member member : quorum.members().values()) {
             if (SUMMARIZER.equals(member.client().type())) {
                 return true;
             }
@@ -86,11 +95,11 @@ public final class Election {
     }
 
     /** Reconnects if this client is elected and another one may be able to write summaries. */
-    void handOver() {
-        if (container.connection.state() == ConnectionState.CONNECTED && elected() && eldest(true) != null
-                && container.submissions.count() == 0) {
+    public void handOver() {
+        if (connection.state() == ConnectionState.CONNECTED && elected() && eldest(true) != null
+                && submissions.count() == 0) {
             operations = 0;
-            container.connection.reconnect(Failure.temporary(0, "another client can write summaries"));
+            connection.reconnect(Failure.temporary(0, "another client can write summaries"));
         }
     }
 
@@ -101,12 +110,12 @@ public final class Election {
     private @Nullable String eldest(boolean able) {
         String eldest = null;
         int since = Integer.MAX_VALUE;
-        for (Map.Entry<String, Quorum.Member> entry : container.quorum.members().entrySet()) {
+        for (Map.Entry<String, Quorum.Member> entry : quorum.members().entrySet()) {
             Quorum.Member member = entry.getValue();
             Client client = member.client();
             if (client.interactive() && member.sequenceNumber() < since && takesPart(entry.getKey(), client)
                     && !(able && (ENVIRONMENT.equals(client.environment())
-                            || entry.getKey().equals(container.connection.clientId())))) {
+                            || entry.getKey().equals(connection.clientId())))) {
                 eldest = entry.getKey();
                 since = member.sequenceNumber();
             }
@@ -115,10 +124,10 @@ public final class Election {
     }
 
     private boolean takesPart(String clientId, Client client) {
-        if (relieved == null || !relieved.equals(container.connection.clientId())) {
+        if (relieved == null || !relieved.equals(connection.clientId())) {
             return true;
         }
-        SummaryPolicy own = container.services.summaries();
+        SummaryPolicy own = services.summaries();
         return clientId.equals(relieved) ? own != null && !(own instanceof FallbackSummaries)
                 : !ENVIRONMENT.equals(client.environment()) && !FALLBACK.equals(client.environment());
     }

@@ -1,10 +1,16 @@
 package dev.thalweg.container.internal.summary;
 
 import dev.thalweg.container.ConnectionState;
+import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.Quorum;
 import dev.thalweg.container.SummaryReport;
-import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.OutboundMessage;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.connection.DeltaManager;
+import dev.thalweg.container.internal.connection.LogIdentity;
+import dev.thalweg.container.internal.connection.QuorumState;
+import dev.thalweg.container.internal.edits.DataStores;
+import dev.thalweg.container.internal.format.OutboundMessage;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
@@ -18,6 +24,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.SummaryNode;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a summary on request: it builds the tree, uploads it, proposes it, and waits for the service's response. */
@@ -28,17 +35,30 @@ import org.jspecify.annotations.Nullable;
  * proposal is sent. Edits are sent meanwhile, with the same reference sequence number.
  */
 public final class Summarizer {
-    private final ContainerRuntime container;
+    private final QuorumState quorum;
+    private final LogIdentity history;
+    private final DeltaManager deltas;
+    private final Connection connection;
+    private final DataStores stores;
+    private final SummaryWriter writer;
+    private final BooleanSupplier insideBatch;
     private final Timers timers;
     private final double waitMillis;
     private @Nullable DocumentService service;
     private @Nullable SummaryBase base;
     private @Nullable Run run;
 
-    public Summarizer(ContainerRuntime container) {
-        this.container = container;
-        timers = container.services.timers();
-        waitMillis = container.services.options().summaryWaitMillis();
+    public Summarizer(ContainerServices services, QuorumState quorum, LogIdentity history, DeltaManager deltas,
+            Connection connection, DataStores stores, SummaryWriter writer, BooleanSupplier insideBatch) {
+        this.quorum = quorum;
+        this.history = history;
+        this.deltas = deltas;
+        this.connection = connection;
+        this.stores = stores;
+        this.writer = writer;
+        this.insideBatch = insideBatch;
+        timers = services.timers();
+        waitMillis = services.options().summaryWaitMillis();
     }
 
     /**
@@ -53,11 +73,11 @@ public final class Summarizer {
 
     public void summarize(Outcome<SummaryReport> outcome) {
         DocumentService document = service;
-        String clientId = container.connection.clientId();
+        String clientId = connection.clientId();
         if (run != null) {
             outcome.failed(Failure.temporary(409, "another summary is already being written"));
         } else if (document == null || clientId == null
-                || container.connection.state() != ConnectionState.CONNECTED) {
+                || connection.state() != ConnectionState.CONNECTED) {
             outcome.failed(Failure.temporary(409, "not connected"));
         } else if (!mayWrite(clientId)) {
             outcome.failed(Failure.permanent(403, "the service grants this client no " + Scopes.SUMMARY_WRITE
@@ -104,7 +124,7 @@ public final class Summarizer {
     }
 
     private boolean mayWrite(String clientId) {
-        Quorum.Member self = container.quorum.member(clientId);
+        Quorum.Member self = quorum.member(clientId);
         return self != null && Scopes.contain(self.client().scopes(), Scopes.SUMMARY_WRITE);
     }
 
@@ -156,20 +176,20 @@ public final class Summarizer {
         }
 
         private void write(SummaryBase on) {
-            String notNow = on.sequenceNumber() > container.deltas.sequenceNumber() ? "there is a newer one"
-                    : container.inbound.insideBatch() ? "a batch has been sequenced only partially" : null;
-            String refusal = notNow == null ? container.writer.refusal(on) : notNow;
+            String notNow = on.sequenceNumber() > deltas.sequenceNumber() ? "there is a newer one"
+                    : insideBatch.getAsBoolean() ? "a batch has been sequenced only partially" : null;
+            String refusal = notNow == null ? writer.refusal(on) : notNow;
             if (refusal == null) {
-                notNow = container.stores.prepareSummary(on.sequenceNumber());
+                notNow = stores.prepareSummary(on.sequenceNumber());
                 refusal = notNow;
             }
             if (refusal != null) {
                 failed(new Failure(409, "no summary can be written: " + refusal, notNow != null, 0));
                 return;
             }
-            hold = container.deltas.hold();
-            writtenAt = container.deltas.sequenceNumber();
-            tree = container.writer.write(on, container.history.last());
+            hold = deltas.hold();
+            writtenAt = deltas.sequenceNumber();
+            tree = writer.write(on, history.last());
             document.uploadSummary(tree, on.handle(), Outcome.then(this, handle -> {
                 if (run == this) {
                     propose(on, handle);
@@ -178,18 +198,18 @@ public final class Summarizer {
         }
 
         private void propose(SummaryBase on, String handle) {
-            String clientId = container.connection.clientId();
-            if (clientId == null || container.connection.state() != ConnectionState.CONNECTED) {
+            String clientId = connection.clientId();
+            if (clientId == null || connection.state() != ConnectionState.CONNECTED) {
                 failed(Failure.temporary(409, "not connected"));
                 return;
             }
             proposedBy = clientId;
-            proposed = container.connection.nextClientSequenceNumber();
+            proposed = connection.nextClientSequenceNumber();
             MessageBody.Summarize summarize = new MessageBody.Summarize(handle, on.handle(),
-                    "Summary @" + writtenAt + ":" + container.deltas.minimumSequenceNumber(), List.of(on.handle()));
+                    "Summary @" + writtenAt + ":" + deltas.minimumSequenceNumber(), List.of(on.handle()));
             timer = timers.schedule(waitMillis,
                     () -> failed(Failure.temporary(0, "the service did not respond to the summary")));
-            container.connection.send(List.of(OutboundMessage.of(MessageType.SUMMARIZE,
+            connection.send(List.of(OutboundMessage.of(MessageType.SUMMARIZE,
                     MessageBody.summarizeContents(summarize).toJson(), null)), writtenAt);
             release();
         }

@@ -1,11 +1,12 @@
 package dev.thalweg.container.internal.summary;
 
 import dev.thalweg.bytes.internal.Percent;
-import dev.thalweg.container.internal.Channel;
-import dev.thalweg.container.internal.DataStore;
-import dev.thalweg.container.internal.DataStores;
-import dev.thalweg.container.internal.DocumentFormat;
-import dev.thalweg.container.internal.DocumentParts;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.edits.DataStores;
+import dev.thalweg.container.internal.edits.DocumentParts;
+import dev.thalweg.container.internal.format.DocumentFormat;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.IdCompressor;
 import dev.thalweg.protocol.SequencedMessage;

@@ -4,15 +4,15 @@ import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.Nacks;
-import dev.thalweg.container.internal.PendingBatch;
-import dev.thalweg.container.internal.PendingOp;
-import dev.thalweg.container.internal.PendingState;
-import dev.thalweg.container.internal.RejectedEdits;
-import dev.thalweg.container.internal.work.ReturnReasons;
-import dev.thalweg.container.internal.work.UnsentEdits;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.PendingState;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.edits.UnsentEdits;
+import dev.thalweg.container.internal.work.RejectedEdits;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.DocumentMessage;
@@ -61,7 +61,7 @@ final class DraftMerge {
         this.point = point;
         this.conditional = conditional;
         this.outcome = outcome;
-        pending = container.submissions.pending;
+        pending = container.pending;
         scopes = container.connection.scopes;
         readOnly = container.connection.readOnly();
     }
@@ -69,15 +69,15 @@ final class DraftMerge {
     void start() {
         container.flush();
         int bytes = joinBatches();
-        int limit = container.submissions.maxBatchBytes();
+        int limit = container.limits.maxBatchBytes();
         if (bytes > limit) {
-            outcome.failed(Failure.permanent(Nacks.TOO_LARGE,
+            outcome.failed(Failure.permanent(Connection.TOO_LARGE,
                     "the edits of the draft need " + bytes + " bytes, but the limit is " + limit));
             return;
         }
         boolean editable = container.writable();
         service.merge = this;
-        container.merging = true;
+        container.state.merging = true;
         if (editable) {
             container.events.readOnlyChanged(true);
         }
@@ -103,7 +103,7 @@ final class DraftMerge {
         }
         int bytes = 0;
         for (PendingOp operation : operations) {
-            bytes += container.submissions.bytesInBatch(operation.knownText());
+            bytes += container.limits.bytesInBatch(operation.knownText());
             if (operation instanceof PendingOp.Edit edit) {
                 edited.add(edit.owner());
             }
@@ -125,7 +125,7 @@ final class DraftMerge {
             blocked = obstacle != null;
             sent |= !blocked;
             if (obstacle != null) {
-                container.inbound.afterMessage(() -> fail(obstacle));
+                container.tasks.afterMessage(() -> fail(obstacle));
             }
         }
         return !blocked;
@@ -141,11 +141,11 @@ final class DraftMerge {
             return null;
         }
         if (!conditional) {
-            String late = container.submissions.late.code();
+            String late = container.late.code();
             return late == null ? null
                     : Failure.permanent(CONFLICT, "the draft cannot be merged: " + ReturnReasons.late(late).reason());
         }
-        if (container.inbound.remoteEditAt > point) {
+        if (container.deltas.remoteEditAt > point) {
             return changed();
         }
         return checked ? null
@@ -176,9 +176,9 @@ final class DraftMerge {
             if (sequenced.local() && sequenced.message().type() == MessageType.OP && !pending.insideChunks()) {
                 storedAt = sequenced.message().sequenceNumber();
             }
-            container.inbound.afterMessage(this::endIfDecided);
+            container.tasks.afterMessage(this::endIfDecided);
         } else if (event instanceof ContainerEvent.ConnectionChanged) {
-            container.inbound.afterMessage(this::endIfDecided);
+            container.tasks.afterMessage(this::endIfDecided);
         }
     }
 
@@ -187,7 +187,7 @@ final class DraftMerge {
             // A listener has closed the draft while the acknowledgement was processed.
             storedAt = container.sequenceNumber();
             succeed();
-        } else if (undecided() && failure.code() != Nacks.TOO_LARGE) {
+        } else if (undecided() && failure.code() != Connection.TOO_LARGE) {
             fail(Failure.permanent(0, "the draft was closed, and it is unknown whether the service has stored its"
                     + " edits: " + failure.message()));
         } else {
@@ -228,7 +228,7 @@ final class DraftMerge {
         if (conditional && DraftClients.CHANGED_CODE.equals(rejection.code())) {
             fail(changed());
         } else if (Rejection.TOO_LARGE.equals(rejection.code())) {
-            fail(Failure.permanent(Nacks.TOO_LARGE, "the draft is too large: " + rejection.reason()));
+            fail(Failure.permanent(Connection.TOO_LARGE, "the draft is too large: " + rejection.reason()));
         } else if (running()) {
             List<UnsentEdit> edits = new ArrayList<>();
             pending.forEach(operation -> {
@@ -258,10 +258,10 @@ final class DraftMerge {
         service.merge = null;
         container.submissions.pause();
         container.connection.disconnect("the merge has failed");
-        container.merging = incomplete();
+        container.state.merging = incomplete();
         if (!container.dirty()) {
             // All its edits have lost their places, and no later merge would send anything.
-            container.submissions.returns.end();
+            container.returns.end();
         }
         // Without a connection, the draft would never learn that a lock has ended. The next merge finds that out.
         boolean locked = container.locked();

@@ -3,17 +3,17 @@ package dev.thalweg.container.internal.versions;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DataStore;
-import dev.thalweg.container.internal.DocumentFormat;
-import dev.thalweg.container.internal.InitialObjects;
 import dev.thalweg.container.internal.Loader;
-import dev.thalweg.container.internal.OutboundMessage;
-import dev.thalweg.container.internal.PendingOp;
-import dev.thalweg.container.internal.References;
-import dev.thalweg.container.internal.StoredComments;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.edits.InitialObjects;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.format.DocumentFormat;
+import dev.thalweg.container.internal.format.OutboundMessage;
+import dev.thalweg.container.internal.format.StoredComments;
+import dev.thalweg.container.internal.format.SummaryBase;
+import dev.thalweg.container.internal.replica.References;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.RetainingKernel;
@@ -62,7 +62,7 @@ final class Duplication {
         entries.remove(DocumentFormat.GC);
         entries.put(ProtocolState.FOLDER, ProtocolState.initial().toSummary());
         start = new StoredSummary("", new SummaryNode.Tree(entries));
-        result = load(original.schema);
+        result = load(original.state.schema);
     }
 
     /* Turns a placeholder into what PartAdditions would have added. */
@@ -76,14 +76,14 @@ final class Duplication {
 
     private ContainerRuntime load(ContainerSchema schema) throws ProtocolException {
         ContainerRuntime container = Loader.read(services, schema, start);
-        container.draft = true;
+        container.state.draft = true;
         container.begin(source, SummaryBase.of(start), 0, List.of(), null);
         return container;
     }
 
     /** Makes the edit and returns the content, in which attachments are represented by their ids. */
     SummaryNode.Tree write(Consumer<? super Container> edit) throws ProtocolException {
-        ContainerRuntime editing = load(result.schema);
+        ContainerRuntime editing = load(result.state.schema);
         try {
             List<PendingOp> operations = editing.submissions.collect(() -> {
                 edit.accept(editing);

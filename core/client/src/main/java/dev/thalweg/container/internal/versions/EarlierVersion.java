@@ -1,6 +1,6 @@
 package dev.thalweg.container.internal.versions;
 
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;

@@ -3,14 +3,14 @@ package dev.thalweg.container.internal.versions;
 import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.AttachmentBlobs;
-import dev.thalweg.container.internal.ChunkReassembler;
-import dev.thalweg.container.internal.Connection;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.Loader;
-import dev.thalweg.container.internal.MessageDecoder;
-import dev.thalweg.container.internal.RejectedEdits;
-import dev.thalweg.container.internal.StoredOperation;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.edits.AttachmentBlobs;
+import dev.thalweg.container.internal.edits.StoredOperation;
+import dev.thalweg.container.internal.format.ChunkReassembler;
+import dev.thalweg.container.internal.format.MessageDecoder;
+import dev.thalweg.container.internal.work.RejectedEdits;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.json.ProtocolException;
@@ -34,7 +34,7 @@ public final class OpenDraft {
         this.container = container;
         this.service = service;
         point = container.sequenceNumber();
-        container.draft = true;
+        container.state.draft = true;
         Subscription _ = container.subscribe(event -> {
             DraftMerge merge = service.merge;
             if (merge != null) {
@@ -148,7 +148,7 @@ public final class OpenDraft {
 
     /** Returns whether a merge has begun and has not failed. The copy accepts no edits then. */
     public boolean merging() {
-        return container.merging;
+        return container.state.merging;
     }
 
     /**
@@ -159,12 +159,12 @@ public final class OpenDraft {
      * @throws IllegalStateException if the container is closed, during another merge, and during a transaction
      */
     public void merge(boolean ifUnchanged, Outcome<Integer> outcome) {
-        if (container.disposed() || container.merging || container.transaction() != 0) {
+        if (container.disposed() || container.state.merging || container.transaction() != 0) {
             throw new IllegalStateException("the draft cannot be merged: " + (container.disposed() ? "it is closed"
-                    : container.merging ? "it is being merged already" : "a transaction is running"));
+                    : container.state.merging ? "it is being merged already" : "a transaction is running"));
         }
         container.submissions.afterEdit(() -> {
-            if (container.disposed() || container.merging) {
+            if (container.disposed() || container.state.merging) {
                 outcome.failed(Failure.permanent(0, "the draft is closed, or is being merged already"));
             } else {
                 new DraftMerge(container, service, point, ifUnchanged, outcome).start();

@@ -1,10 +1,10 @@
 package dev.thalweg.container.internal.versions;
 
-import dev.thalweg.container.internal.Connection;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.LogIdentity;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.connection.LogIdentity;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.container.internal.replica.MemoryEstimate;
-import dev.thalweg.container.internal.summary.SummaryBase;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.SummaryVersion;
 import dev.thalweg.json.RawJson;

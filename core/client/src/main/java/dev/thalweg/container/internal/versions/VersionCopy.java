@@ -1,11 +1,11 @@
 package dev.thalweg.container.internal.versions;
 
-import dev.thalweg.container.internal.Channel;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DataStore;
-import dev.thalweg.container.internal.DocumentFormat;
-import dev.thalweg.container.internal.RootDirectory;
-import dev.thalweg.container.internal.summary.SummaryBase;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStore;
+import dev.thalweg.container.internal.format.DocumentFormat;
+import dev.thalweg.container.internal.format.RootDirectory;
+import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.container.internal.summary.SummaryWriter;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;

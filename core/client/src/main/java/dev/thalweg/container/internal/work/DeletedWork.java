@@ -1,24 +1,24 @@
 package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.Channel;
-import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.DataStore;
-import dev.thalweg.container.internal.EncodedHandles;
-import dev.thalweg.container.internal.PendingBatch;
-import dev.thalweg.container.internal.PendingOp;
+import dev.thalweg.container.internal.connection.DelayedTasks;
+import dev.thalweg.container.internal.connection.DeltaManager;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.DataStores;
+import dev.thalweg.container.internal.edits.InitialObjects;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.PendingState;
+import dev.thalweg.container.internal.edits.Reachability;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.edits.Submissions;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.EditPlace;
-import dev.thalweg.dds.Handle;
-import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
-import dev.thalweg.dds.internal.RemovingKernel;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +40,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeletedWork {
     public final ShownChannels shown = new ShownChannels();
-    private final ContainerRuntime container;
+    private final DeltaManager deltas;
+    private final DelayedTasks tasks;
+    private final PendingState pending;
+    private final Submissions submissions;
+    private final InitialObjects initial;
+    private final Reachability handles;
+    private final Supplier<WorkStore> store;
     private final Returns returns;
     /* Includes the channels that have pending edits and are no initial objects. */
     private final Set<Channel> edited = new LinkedHashSet<>();
@@ -50,11 +57,16 @@ public final class DeletedWork {
     private final Set<ChannelOperation> withdrawn = new HashSet<>();
     /* For channels behind handles, the last edit that was acknowledged after a missed one while others stayed pending. */
     private final Map<Channel, PendingOp.Edit> overtaken = new LinkedHashMap<>();
-    /* The channels to which the initial objects lead, or null if they have to be found again. */
-    private @Nullable Set<Channel> reachable;
 
-    DeletedWork(ContainerRuntime container, Returns returns) {
-        this.container = container;
+    DeletedWork(DeltaManager deltas, DelayedTasks tasks, PendingState pending, Submissions submissions,
+            InitialObjects initial, Reachability handles, Supplier<WorkStore> store, Returns returns) {
+        this.deltas = deltas;
+        this.tasks = tasks;
+        this.pending = pending;
+        this.submissions = submissions;
+        this.initial = initial;
+        this.handles = handles;
+        this.store = store;
         this.returns = returns;
     }
 
@@ -65,10 +77,10 @@ public final class DeletedWork {
 
     /** Called when an edit has been acknowledged. Only a pending move may still keep its place in the document. */
     public void acknowledged(PendingOp.Edit edit, int reference) {
-        if (container.submissions.count() == 0) {
+        if (submissions.count() == 0) {
             overtaken.clear();
-        } else if (container.inbound.remoteEditAt > reference && !edit.automatic()
-                && !container.initial.all().containsValue(edit.owner())) {
+        } else if (deltas.remoteEditAt > reference && !edit.automatic()
+                && !initial.all().containsValue(edit.owner())) {
             overtaken.put(edit.owner(), edit);
         }
     }
@@ -78,20 +90,20 @@ public final class DeletedWork {
         return !overtaken.isEmpty();
     }
 
-    /** Returns those of these edits to whose channels a handle leads, as of the last {@link #renew}. */
+    /** Returns those of these edits to whose channels a handle leads, as of the last {@link Reachability#renew}. */
     List<PendingOp.Edit> overtaken() {
         List<PendingOp.Edit> placed = new ArrayList<>(overtaken.values());
-        placed.removeIf(edit -> isDetached(edit.owner()));
+        placed.removeIf(edit -> handles.isDetached(edit.owner()));
         return placed;
     }
 
     /** Returns these and the pending edits of channels to which a handle leads now, the older ones first. */
     public List<PendingOp.Edit> placedBehindHandles() {
-        renew();
+        handles.renew();
         List<PendingOp.Edit> placed = overtaken();
-        container.submissions.forEach(operation -> {
+        submissions.forEach(operation -> {
             if (operation instanceof PendingOp.Edit edit && !edit.automatic()
-                    && !container.initial.all().containsValue(edit.owner()) && !isDetached(edit.owner())) {
+                    && !initial.all().containsValue(edit.owner()) && !handles.isDetached(edit.owner())) {
                 placed.add(edit);
             }
         });
@@ -100,9 +112,9 @@ public final class DeletedWork {
 
     /** Called before an operation of another client is applied to a channel. */
     public void receiving(Channel channel) {
-        if (container.store.watches() && !views.containsKey(channel)
+        if (store.get().watches() && !views.containsKey(channel)
                 && (channel.pendingCount() > 0 || editsBehindHandles() || !shown.isEmpty())) {
-            EarlierView view = ChannelDriver.earlierView(channel.object(), container.sequenceNumber());
+            EarlierView view = ChannelDriver.earlierView(channel.object(), deltas.sequenceNumber());
             if (view != null) {
                 views.put(channel, view);
             }
@@ -116,11 +128,11 @@ public final class DeletedWork {
         }
         DeletingKernel kernel = ChannelDriver.deleting(channel.object());
         if (kernel != null && channel.pendingCount() > 0 && channel.quarantine() == null && !deletedIn.contains(channel)
-                && kernel.hasDeleted(container.sequenceNumber())) {
+                && kernel.hasDeleted(deltas.sequenceNumber())) {
             deletedIn.add(channel);
         }
         // A later operation of the same message may put the place back. Only the first of these tasks finds work.
-        container.inbound.afterMessage(this::finish);
+        tasks.afterMessage(this::finish);
     }
 
     /** Sets the late moves, which are returned as a rejection instead. */
@@ -129,26 +141,15 @@ public final class DeletedWork {
         withdrawn.addAll(operations);
     }
 
-    /** Returns the channels to which the handles in a value lead, directly or through others. */
-    public List<Channel> behindHandles(JsonValue value) {
-        return withTargets(targets(value));
-    }
-
-    /** Makes the tests of the edits that were found look at the present state. */
-    public void renew() {
-        reachable = null;
-    }
-
-    /** Returns those edits of this container whose place it shows, but its replacement does not. */
-    public List<PendingOp.Edit> missingIn(ContainerRuntime replacement, List<PendingOp.Edit> edits) {
-        DeletedWork later = replacement.submissions.returns.deletions;
-        renew();
-        later.renew();
+    /** Returns those edits of this container whose place it shows, but its replacement with these parts does not. */
+    public List<PendingOp.Edit> missingIn(DeletedWork later, DataStores replacement, List<PendingOp.Edit> edits) {
+        handles.renew();
+        later.handles.renew();
         List<PendingOp.Edit> missing = new ArrayList<>();
         for (PendingOp.Edit edit : edits) {
-            Channel channel = replacement.stores.resolve(edit.owner().path());
+            Channel channel = replacement.resolve(edit.owner().path());
             if (channel != null && (ChannelDriver.positional(channel.object()) == null
-                    ? later.lacksPlace(channel, edit.operation()) : later.isDetached(channel))
+                    ? later.lacksPlace(channel, edit.operation()) : later.handles.isDetached(channel))
                     && !lacksPlace(edit.owner(), edit.operation())) {
                 missing.add(edit);
             }
@@ -158,7 +159,7 @@ public final class DeletedWork {
 
     /** Returns those of some pending edits that have a place now, or that have none. */
     List<PendingOp> select(List<PendingOp> operations, boolean placed) {
-        renew();
+        handles.renew();
         List<PendingOp> selected = new ArrayList<>(operations);
         selected.removeIf(each -> !(each instanceof PendingOp.Edit edit) || edit.automatic()
                 || lacksPlace(edit.owner(), edit.operation()) == placed);
@@ -167,9 +168,9 @@ public final class DeletedWork {
 
     /** Returns the ids of the pending batches with an edit that has no place. */
     public Set<@Nullable String> unplacedBatches() {
-        renew();
+        handles.renew();
         Set<@Nullable String> ids = new HashSet<>();
-        for (PendingBatch batch : container.submissions.pending.batches) {
+        for (PendingBatch batch : pending.batches) {
             for (PendingOp operation : batch.operations) {
                 if (operation instanceof PendingOp.Edit edit && lacksPlace(edit.owner(), edit.operation())) {
                     ids.add(batch.batchId);
@@ -179,11 +180,11 @@ public final class DeletedWork {
         return ids;
     }
 
-    /** Returns whether a batch edits a data structure to which no handle leads, as of the last {@link #renew}. */
+    /** Returns whether a batch edits a data structure to which no handle leads, as of the last {@link Reachability#renew}. */
     public boolean editsDetached(PendingBatch batch) {
         for (PendingOp operation : batch.operations) {
-            if (operation instanceof PendingOp.Edit edit && !container.initial.all().containsValue(edit.owner())
-                    && isDetached(edit.owner())) {
+            if (operation instanceof PendingOp.Edit edit && !initial.all().containsValue(edit.owner())
+                    && handles.isDetached(edit.owner())) {
                 return true;
             }
         }
@@ -193,7 +194,7 @@ public final class DeletedWork {
     private boolean lacksPlace(Channel channel, ChannelOperation operation) {
         DeletingKernel kernel = channel.quarantine() == null ? ChannelDriver.deleting(channel.object()) : null;
         return kernel != null && kernel.lacksPlace(operation)
-                || !container.initial.all().containsValue(channel) && isDetached(channel);
+                || !initial.all().containsValue(channel) && handles.isDetached(channel);
     }
 
     /** Returns whether a change of the pending edits can take the place of edits behind handles. */
@@ -205,7 +206,7 @@ public final class DeletedWork {
     private boolean editsBehindHandles() {
         for (Iterator<Channel> channels = edited.iterator(); channels.hasNext();) {
             Channel channel = channels.next();
-            if (channel.pendingCount() > 0 && !container.initial.all().containsValue(channel)) {
+            if (channel.pendingCount() > 0 && !initial.all().containsValue(channel)) {
                 return true;
             }
             channels.remove();
@@ -226,11 +227,11 @@ public final class DeletedWork {
         for (Channel channel : channels) {
             DeletingKernel kernel = before.containsKey(channel) ? ChannelDriver.deleting(channel.object()) : null;
             if (kernel != null) {
-                List<PendingOp.Edit> edits = pending(channel);
+                List<PendingOp.Edit> edits = pendingIn(channel);
                 List<ChannelOperation> operations = new ArrayList<>();
                 edits.forEach(edit -> operations.add(edit.operation()));
                 int[] next = {0};
-                kernel.findDeleted(container.sequenceNumber(), operations, (operation, missing) -> {
+                kernel.findDeleted(deltas.sequenceNumber(), operations, (operation, missing) -> {
                     // Most kernels find them in their order. Two operations can be equal.
                     while (operations.get(next[0]) != operation) {
                         next[0] = (next[0] + 1) % operations.size();
@@ -247,25 +248,25 @@ public final class DeletedWork {
     private void findDetached(Map<Channel, EarlierView> before) {
         Set<Channel> erased = new LinkedHashSet<>();
         before.values().forEach(view -> view.findErased((value, now) -> {
-            Set<Channel> targets = targets(value);
+            Set<Channel> targets = handles.targets(value);
             if (now != null && !targets.isEmpty()) {
-                targets.removeAll(targets(now));
+                targets.removeAll(handles.targets(now));
             }
             erased.addAll(targets);
         }));
-        renew();
-        List<Channel> unlinked = withTargets(erased);
+        handles.renew();
+        List<Channel> unlinked = handles.withTargets(erased);
         for (Channel channel : unlinked) {
-            if (channel.pendingCount() > 0 && isDetached(channel) && !returns.has(channel)) {
-                for (PendingOp.Edit edit : pending(channel)) {
+            if (channel.pendingCount() > 0 && handles.isDetached(channel) && !returns.has(channel)) {
+                for (PendingOp.Edit edit : pendingIn(channel)) {
                     if (!edit.automatic()) {
-                        found(edit, () -> isDetached(channel), before);
+                        found(edit, () -> handles.isDetached(channel), before);
                     }
                 }
                 returns.complete(channel);
             }
         }
-        shown.update(unlinked, this::isDetached);
+        shown.update(unlinked, handles::isDetached);
     }
 
     private void found(PendingOp.Edit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {
@@ -288,72 +289,13 @@ public final class DeletedWork {
         return false;
     }
 
-    private List<PendingOp.Edit> pending(Channel channel) {
-        List<PendingOp.Edit> pending = new ArrayList<>();
-        container.submissions.forEach(operation -> {
+    private List<PendingOp.Edit> pendingIn(Channel channel) {
+        List<PendingOp.Edit> edits = new ArrayList<>();
+        submissions.forEach(operation -> {
             if (operation instanceof PendingOp.Edit edit && edit.owner() == channel) {
-                pending.add(edit);
+                edits.add(edit);
             }
         });
-        return pending;
-    }
-
-    /** Returns whether no handle leads to a channel, as of the last {@link #renew}. */
-    public boolean isDetached(Channel channel) {
-        if (reachable == null) {
-            reachable = new HashSet<>(withTargets(container.initial.all().values()));
-        }
-        return !reachable.contains(channel);
-    }
-
-    /* Returns some channels, and all to which their handles lead after the pending edits. */
-    private List<Channel> withTargets(Collection<Channel> from) {
-        List<Channel> all = new ArrayList<>(from);
-        Set<Channel> known = new HashSet<>(all);
-        for (int i = 0; i < all.size(); i++) {
-            for (Channel target : targets(all.get(i))) {
-                if (known.add(target)) {
-                    all.add(target);
-                }
-            }
-        }
-        return all;
-    }
-
-    /* Most channels are texts without handles, as those of a board's cards. A search must not load or copy them all. */
-    private Set<Channel> targets(Channel channel) {
-        boolean sequenced = channel.pendingCount() == 0 && channel.changedAt() >= 0;
-        if (sequenced && channel.changedAt() < channel.withoutHandlesAt) {
-            return targets(List.of());
-        }
-        SharedObject<?, ?> object = channel.isDeferred() && !EncodedHandles.mayBeIn(channel.unread()) ? null
-                : channel.object();
-        JsonValue content = JsonObject.EMPTY;
-        if (object != null && channel.quarantine() == null) {
-            RemovingKernel kernel = channel.removing();
-            JsonValue expected = kernel == null ? null : kernel.expected();
-            content = expected == null ? object.snapshot() : expected;
-        }
-        List<Handle> handles = EncodedHandles.in(content);
-        channel.withoutHandlesAt = sequenced && handles.isEmpty() ? container.sequenceNumber() : 0;
-        return targets(handles);
-    }
-
-    private Set<Channel> targets(JsonValue value) {
-        return targets(EncodedHandles.in(value));
-    }
-
-    private Set<Channel> targets(List<Handle> handles) {
-        Set<Channel> targets = new LinkedHashSet<>();
-        for (Handle handle : handles) {
-            Channel channel = container.stores.resolve(handle.path());
-            DataStore store = channel != null ? null : container.stores.all().get(handle.path().substring(1));
-            if (channel != null) {
-                targets.add(channel);
-            } else if (store != null) {
-                targets.addAll(store.channels().values());
-            }
-        }
-        return targets;
+        return edits;
     }
 }

@@ -1,9 +1,11 @@
 package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.EditIds;
-import dev.thalweg.container.internal.PendingOp;
-import dev.thalweg.container.internal.StoredOperation;
+import dev.thalweg.container.internal.edits.EditDescriptions;
+import dev.thalweg.container.internal.edits.EditIds;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.StoredOperation;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
@@ -17,14 +19,14 @@ import org.jspecify.annotations.Nullable;
  * Takes the places out of returned work for which its author has since saved a value, a removal or a move. They are no longer
  * missing. The work keeps their edits.
  */
-final class LaterValues {
+public final class LaterValues {
     private static final String CLEAR = "clear";
 
     /* The ids, subjects and addresses of all returned edits and of some earlier ones, so that most edits need no search. */
     private final Set<@Nullable Object> index = new HashSet<>();
 
     /** Called before an edit is acknowledged. Returns whether a state has changed. */
-    boolean settle(List<ReturnedState> states, PendingOp.Edit saved, EditIds ids) {
+    public boolean settle(List<ReturnedState> states, PendingOp.Edit saved, EditIds ids) {
         if (states.isEmpty()) {
             index.clear();
             return false;

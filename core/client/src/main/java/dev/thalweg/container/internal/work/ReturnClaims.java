@@ -1,7 +1,7 @@
 package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.PendingOp;
+import dev.thalweg.container.internal.edits.PendingOp;
 import java.util.List;
 
 /** Takes the returned edits whose author waits for their outcome. They do not become returned work. */

@@ -2,7 +2,9 @@ package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.ReturnedItem;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.Outbox;
+import dev.thalweg.container.internal.edits.Outbox;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonString;
@@ -18,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  * Offline, Ada removes the cards Login and Search, and renames Export key by key. Bob has written in both removed cards, and
  * a rule forbids the new name. That gives three items: one for each removal, and one for all keys.
  */
-final class ReturnedItems {
+public final class ReturnedItems {
     private ReturnedItems() {}
 
     /** Returns the edits of each item. */
-    static List<List<UnsentEdit>> of(List<UnsentEdit> edits) {
+    public static List<List<UnsentEdit>> of(List<UnsentEdit> edits) {
         List<List<UnsentEdit>> items = new ArrayList<>();
         Map<Object, List<UnsentEdit>> byTarget = new HashMap<>();
         List<UnsentEdit> last = null;
@@ -78,7 +80,7 @@ final class ReturnedItems {
     }
 
     /** Returns the edit because of which some have returned. That may be one of several with the same reason. */
-    static UnsentEdit cause(List<UnsentEdit> edits) {
+    public static UnsentEdit cause(List<UnsentEdit> edits) {
         UnsentEdit cause = null;
         for (UnsentEdit edit : edits) {
             if (!ReturnReasons.is(ReturnReasons.DEPENDENT, edit)
@@ -90,7 +92,7 @@ final class ReturnedItems {
     }
 
     /** See {@link ReturnedItem#target}. */
-    static @Nullable EditPlace target(UnsentEdit cause) {
+    public static @Nullable EditPlace target(UnsentEdit cause) {
         for (EditPlace place : cause.places()) {
             if (place.toJson().has(UnsentEdits.USERS)) {
                 return place;

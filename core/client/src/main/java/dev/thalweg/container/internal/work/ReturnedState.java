@@ -1,8 +1,9 @@
 package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.EditMarks;
-import dev.thalweg.container.internal.device.StoredCopy;
+import dev.thalweg.container.internal.edits.EditDescriptions;
+import dev.thalweg.container.internal.edits.UnsentEdits;
+import dev.thalweg.container.internal.format.EditMarks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public final class ReturnedState {
     /** Whether its edits are those of the listeners for unsent edits, so that only watchers receive it. Not stored. */
     public boolean unsent;
     /** The number of its edits that {@link LaterValues} has read. */
-    int indexed;
+    public int indexed;
 
     public ReturnedState(StoredCopy document) {
         this.document = document;

@@ -1,14 +1,19 @@
 package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.Channel;
-import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.PendingBatch;
-import dev.thalweg.container.internal.PendingOp;
-import dev.thalweg.container.internal.PendingState;
-import dev.thalweg.container.internal.RejectedTyping;
-import dev.thalweg.container.internal.Replay;
-import dev.thalweg.container.internal.device.StoredBlobs;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.connection.DelayedTasks;
+import dev.thalweg.container.internal.connection.DeltaManager;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.InitialObjects;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.edits.PendingState;
+import dev.thalweg.container.internal.edits.Reachability;
+import dev.thalweg.container.internal.edits.RejectedTyping;
+import dev.thalweg.container.internal.edits.ReturnReasons;
+import dev.thalweg.container.internal.edits.Submissions;
+import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.platform.internal.Reason;
@@ -21,13 +26,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the edits that are rejected or arrive in a deleted place, and the state of the document that showed them. */
-/*
- * A run begins with the first such edit, and ends when none of the batches that were pending then is pending any more.
- * One state shows all its edits.
+/**
+ * Collects the edits that are rejected or arrive in a deleted place, and the state of the document that showed them.
  *
+ * <p>Each such edit returns with a state that shows it, so that its author can copy what she has written. Copying a state is
+ * expensive, and one cause often costs many edits. So the edits are collected in a <i>run</i>, which has one state. A run begins
+ * with the first such edit, and ends when none of the batches that were pending then is pending any more. Only then is it
+ * known which edits are really missing, because another user can undo a deletion meanwhile.
+ *
+ * <p>Ada types "Call" and then " Bob" into a card while she is offline, and Bob removes the card. When his removal arrives, a
+ * run begins with the state before it, in which the card reads "Call Bob", and takes both of her edits. When the service has
+ * decided on both batches, the run ends. If the card is still gone, Ada gets one piece of returned work with both edits. If
+ * Bob has undone his removal by then, she gets none.
+ */
+/*
  *   state       run  prepared  entered by
  *   idle        -    -         end
  *   prepared    -    set       rejecting, which copies the state before a withdrawal changes it
@@ -104,18 +119,29 @@ public final class Returns {
         }
     }
 
-    /** The work that has returned so far, if an application can ask for it. */
-    public @Nullable ReturnedStates list;
     /** Null unless callers can wait for the outcomes of their edits. */
     public @Nullable ReturnClaims claims;
     public final DeletedWork deletions;
-    private final ContainerRuntime container;
+    private final DeltaManager deltas;
+    private final Connection connection;
+    private final DelayedTasks tasks;
+    private final PendingState pending;
+    private final Submissions submissions;
+    private final Reachability handles;
+    private final Supplier<WorkStore> store;
     private @Nullable Run run;
     private @Nullable Run prepared;
 
-    public Returns(ContainerRuntime container) {
-        this.container = container;
-        deletions = new DeletedWork(container, this);
+    public Returns(DeltaManager deltas, Connection connection, DelayedTasks tasks, PendingState pending,
+            Submissions submissions, InitialObjects initial, Reachability handles, Supplier<WorkStore> store) {
+        this.deltas = deltas;
+        this.connection = connection;
+        this.tasks = tasks;
+        this.pending = pending;
+        this.submissions = submissions;
+        this.handles = handles;
+        this.store = store;
+        deletions = new DeletedWork(deltas, tasks, pending, submissions, initial, handles, store, this);
     }
 
     /** Returns whether more edits may be added to a state. */
@@ -136,24 +162,24 @@ public final class Returns {
     /** Called before rejected batches are withdrawn. */
     public void rejecting() {
         if (run != null && !run.rejections) {
-            deletions.renew();
+            handles.renew();
             for (int i = 0; i < run.missing.size(); i++) {
                 if (run.missing.get(i).getAsBoolean()) {
                     run.beforeWithdrawal.put(run.state.edits.get(i).id(), i);
                 }
             }
         }
-        int newest = container.submissions.latest();
-        if (container.store.collects() && !collectsRejections(newest)
+        int newest = submissions.latest();
+        if (store.get().collects() && !collectsRejections(newest)
                 && (prepared == null || prepared.newest < newest)) {
-            prepared = new Run(container.store.capture(Map.of()), newest);
+            prepared = new Run(store.get().capture(Map.of()), newest);
             prepared.rejections = true;
             prepared.state.rejection = true;
-            for (PendingBatch batch : container.submissions.pending.batches) {
+            for (PendingBatch batch : pending.batches) {
                 for (PendingBatch part : batch.parts.isEmpty() ? List.of(batch) : batch.parts) {
                     prepared.noteTyped(part);
                     for (PendingOp operation : part.operations) {
-                        Objects.requireNonNull(container.submissions.descriptions).note(operation, true);
+                        Objects.requireNonNull(submissions.descriptions).note(operation, true);
                     }
                 }
             }
@@ -170,7 +196,7 @@ public final class Returns {
         if (deleted != null && !deleted.beforeWithdrawal.isEmpty()) {
             // A withdrawn move brings a node back with its edits, but without those that are withdrawn now or next.
             batches.forEach(batch -> batch.edits.forEach(edit -> deleted.keep(edit.id())));
-            container.submissions.pending.forEach(operation -> {
+            pending.forEach(operation -> {
                 if (operation instanceof PendingOp.Edit edit && edit.marks().late() != null) {
                     deleted.keep(edit.marks().id);
                 }
@@ -200,18 +226,13 @@ public final class Returns {
                 }
             }
             if (first) {
-                container.store.began(present.state);
+                store.get().began(present.state);
             }
         }
     }
 
-    /**
-     * Called when the container is replaced.
-     *
-     * @param edits  those that the next one has sent without an effect
-     * @param unsent those that it could not send
-     */
-    public void replaced(ContainerRuntime replacement, List<UnsentEdit> edits, List<UnsentEdit> unsent) {
+    /** Called when the container is replaced, with the edits that the next one has sent without an effect. */
+    public void replaced(List<UnsentEdit> edits) {
         end();
         if (!edits.isEmpty()) {
             rejecting();
@@ -220,12 +241,6 @@ public final class Returns {
             rejected(each, 0);
             end();
         }
-        unsent(unsent);
-        // A store on the device follows the next container by itself.
-        if (list != null && !container.store.isOnDevice()) {
-            list.continueIn(replacement);
-            list.forgetUsers();
-        }
     }
 
     /** Lists edits that cannot be sent. A store on the device takes them over instead. */
@@ -233,9 +248,7 @@ public final class Returns {
         if (claims != null) {
             claims.unsent(edits);
         }
-        if (list != null && !container.store.isOnDevice()) {
-            list.addUnsent(container, edits);
-        }
+        store.get().unsent(edits);
     }
 
     /** Returns all pending edits to the application, because the container is about to close and nothing replaces it. */
@@ -250,9 +263,9 @@ public final class Returns {
 
     private void returnWhole(ReturnedState state) {
         state.edits = unclaimed(state.edits);
-        if (container.store.collects() && !state.edits.isEmpty()) {
-            container.store.began(state);
-            container.store.ended(state);
+        if (store.get().collects() && !state.edits.isEmpty()) {
+            store.get().began(state);
+            store.get().ended(state);
         }
     }
 
@@ -263,7 +276,7 @@ public final class Returns {
 
     public List<UnsentEdit> pendingEdits(Rejection reason) {
         List<UnsentEdit> edits = new ArrayList<>();
-        container.submissions.forEach(edit -> {
+        submissions.forEach(edit -> {
             if (!edit.automatic()) {
                 edits.add(UnsentEdits.of(edit, reason));
             }
@@ -273,7 +286,7 @@ public final class Returns {
 
     /** Returns whether all pending edits of a channel are being returned. */
     boolean has(Channel channel) {
-        return run != null && run.newest >= container.submissions.latest() && run.complete.contains(channel);
+        return run != null && run.newest >= submissions.latest() && run.complete.contains(channel);
     }
 
     /** Notes that all pending edits of a channel have been added. */
@@ -290,38 +303,38 @@ public final class Returns {
      * @param before  see {@link WorkStore#capture}
      */
     void deleted(UnsentEdit edit, BooleanSupplier missing, Map<Channel, EarlierView> before) {
-        if (!container.store.collects()) {
+        if (!store.get().collects()) {
             return;
         }
-        if (run != null && run.newest >= container.submissions.latest() && container.sequenceNumber() <= run.until) {
+        if (run != null && run.newest >= submissions.latest() && deltas.sequenceNumber() <= run.until) {
             run.add(edit, missing);
             return;
         }
-        Run begun = new Run(container.store.capture(before), container.submissions.latest());
+        Run begun = new Run(store.get().capture(before), submissions.latest());
         begun.add(edit, missing);
         Run previous = run;
         end();
         if (previous != null && previous.state.edits.size() < previous.missing.size()) {
             // This message may have brought back a place, which the state before it does not show.
-            begun.until = container.sequenceNumber();
+            begun.until = deltas.sequenceNumber();
         }
         run = begun;
-        container.store.began(begun.state);
+        store.get().began(begun.state);
     }
 
     /** Runs a task that changes or adds pending edits, and returns those that lose their place. */
     public void rearrange(@Nullable Channel channel, Runnable task) {
-        if (!container.store.collects()) {
+        if (!store.get().collects()) {
             task.run();
             return;
         }
-        ReturnedState state = container.store.capture(present(channel));
-        List<PendingOp> pending = new ArrayList<>();
-        container.submissions.forEach(pending::add);
-        List<PendingOp> placed = deletions.select(pending, true);
+        ReturnedState state = store.get().capture(present(channel));
+        List<PendingOp> all = new ArrayList<>();
+        submissions.forEach(all::add);
+        List<PendingOp> placed = deletions.select(all, true);
         List<PendingOp.Edit> saved = deletions.overtaken();
         task.run();
-        deletions.renew();
+        handles.renew();
         saved.removeAll(deletions.overtaken());
         // The replay of a later message can rearrange the edits as well.
         state.document = state.document.atLastEdit();
@@ -350,7 +363,7 @@ public final class Returns {
 
     /** Reports that an edit in a channel may not have had its intended effect. */
     public void warn(Channel channel, Reason reason) {
-        if (container.store.watches()) {
+        if (store.get().watches()) {
             deleted(UnsentEdits.of(channel.path(), JsonNull.NULL, new Rejection(reason, null, null)),
                     () -> true, present(channel));
             endIfDecided();
@@ -361,7 +374,7 @@ public final class Returns {
     @SuppressWarnings("NullAway") // It takes null for the present state.
     private Map<Channel, EarlierView> present(@Nullable Channel channel) {
         Map<Channel, EarlierView> views = new HashMap<>();
-        if (!container.store.isOnDevice()) {
+        if (!store.get().isOnDevice()) {
             views.put(channel, null);
         }
         return views;
@@ -369,8 +382,8 @@ public final class Returns {
 
     /** Called when an operation of this client has been sequenced, before its channel learns that. */
     public void acknowledging(PendingOp operation) {
-        if (list != null && operation instanceof PendingOp.Edit edit) {
-            list.saving(edit);
+        if (store.get().lists() && operation instanceof PendingOp.Edit edit) {
+            store.get().saving(edit);
             if (claims != null) {
                 claims.acknowledging(edit);
             }
@@ -390,7 +403,7 @@ public final class Returns {
 
     /* Lets the edits that are missing now return even if their places come back. */
     private void keepMissing(Run open) {
-        deletions.renew();
+        handles.renew();
         for (int i = 0; i < open.missing.size(); i++) {
             if (open.missing.get(i).getAsBoolean()) {
                 open.missing.set(i, () -> true);
@@ -401,18 +414,17 @@ public final class Returns {
     /** Ends the run if all its batches are decided, or cannot be sent. */
     public void endIfDecided() {
         if (run != null) {
-            container.inbound.afterMessage(() -> {
-                PendingState pending = container.submissions.pending;
+            tasks.afterMessage(() -> {
                 PendingBatch oldest = pending.batches.peekFirst();
                 // Empty batches can still be pending when the document counts as saved.
-                if (run != null && (container.readOnly() || container.submissions.count() == 0
+                if (run != null && (connection.onlyReads() || submissions.count() == 0
                         || pending.cancelled.isEmpty() && (oldest == null || oldest.number > run.newest))) {
                     // The rejections of this run may have taken away the place of a later edit.
                     Run later = prepared != null && oldest != null && oldest.number <= prepared.newest ? prepared
                             : null;
                     end();
                     prepared = later;
-                    deliver();
+                    store.get().deliver();
                 }
             });
         }
@@ -420,19 +432,13 @@ public final class Returns {
 
     /** Runs a task when the application has received the work that has returned so far. */
     public void whenListed(Runnable task) {
-        if (list == null || list.states().isEmpty()) {
+        if (!store.get().hasReturned()) {
             task.run();
         } else {
-            container.inbound.afterMessage(() -> {
-                deliver();
+            tasks.afterMessage(() -> {
+                store.get().deliver();
                 task.run();
             });
-        }
-    }
-
-    private void deliver() {
-        if (list != null) {
-            list.deliver();
         }
     }
 
@@ -444,7 +450,7 @@ public final class Returns {
         if (ended == null) {
             return;
         }
-        deletions.renew();
+        handles.renew();
         List<UnsentEdit> edits = new ArrayList<>();
         for (int i = 0; i < ended.missing.size(); i++) {
             if (ended.missing.get(i).getAsBoolean()) {
@@ -452,19 +458,6 @@ public final class Returns {
             }
         }
         ended.state.edits = unclaimed(edits);
-        container.store.ended(ended.state);
-    }
-
-    /** Returns a closed container with the state of a replay. Without one, the current container is all there is. */
-    public static ContainerRuntime document(@Nullable Replay replay, ContainerRuntime current,
-            List<UnsentEdit> unsent) {
-        if (replay == null) {
-            return current;
-        }
-        ContainerRuntime container = replay.result().container;
-        StoredBlobs.makeReadable(container, unsent);
-        container.parts.blobs.cache = current.parts.blobs.cache;
-        container.dispose();
-        return container;
+        store.get().ended(ended.state);
     }
 }

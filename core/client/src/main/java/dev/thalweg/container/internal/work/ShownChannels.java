@@ -1,6 +1,6 @@
 package dev.thalweg.container.internal.work;
 
-import dev.thalweg.container.internal.Channel;
+import dev.thalweg.container.internal.edits.Channel;
 import dev.thalweg.platform.Subscription;
 import java.util.ArrayList;
 import java.util.List;

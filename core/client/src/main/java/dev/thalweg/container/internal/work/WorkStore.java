@@ -1,30 +1,21 @@
 package dev.thalweg.container.internal.work;
 
-import dev.thalweg.container.Replacement;
-import dev.thalweg.container.internal.Channel;
-import dev.thalweg.container.internal.Connection;
-import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.MessageDecoder;
-import dev.thalweg.container.internal.PendingBatch;
-import dev.thalweg.container.internal.device.StoredCopy;
-import dev.thalweg.dds.Handle;
-import dev.thalweg.dds.Listener;
+import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.connection.Connection;
+import dev.thalweg.container.internal.edits.Channel;
+import dev.thalweg.container.internal.edits.PendingBatch;
+import dev.thalweg.container.internal.edits.PendingOp;
+import dev.thalweg.container.internal.format.MessageDecoder;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.OperationContext;
-import dev.thalweg.driver.DocumentService;
-import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.SequencedMessage;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where the unsaved work of a container waits: its pending batches, and the work that has returned. This class has them only in
- * memory, and collects returned work once there is a {@linkplain Returns#list list} for it.
- */
+/** Where the unsaved work of a container waits: its pending batches, and the work that has returned. */
 /*
- *   WorkStore            memory
+ *   MemoryWorkStore      memory
  *     Collector          a container that is about to replace another one, see Replacing
  *     BatchStore         keeps the batches for a later container
  *       TabWork          in the storage of a tab
@@ -33,16 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * TeaVM omits a subclass from programs that never create it.
  */
-public class WorkStore {
-    protected final ContainerRuntime container;
-
-    /** Makes it the store of a container. */
-    @SuppressWarnings("this-escape")
-    public WorkStore(ContainerRuntime container) {
-        this.container = container;
-        container.store = this;
-    }
-
+public abstract class WorkStore {
     /** Returns whether the pending batches outlast the container, so that other clients can have the same ones. */
     public boolean keepsBatches() {
         return false;
@@ -59,9 +41,7 @@ public class WorkStore {
     }
 
     /** Returns the id with which a batch is sent again that had none. */
-    public String resubmissionId(PendingBatch batch) {
-        return batch.resubmissionId(container.services.ids().uuid());
-    }
+    public abstract String resubmissionId(PendingBatch batch);
 
     /** Called for each new batch, before it is sent. */
     public void added(PendingBatch batch) {}
@@ -85,10 +65,7 @@ public class WorkStore {
     }
 
     /** Sends all pending batches on a new connection. */
-    public void resubmit() {
-        var _ = container.restores.reconcile();
-        container.submissions.transmitAll(container.submissions.rebase());
-    }
+    public abstract void resubmit();
 
     /**
      * Called when pending batches have been withdrawn.
@@ -98,31 +75,8 @@ public class WorkStore {
      */
     public void withdrawn(List<String> ids, boolean alone) {}
 
-    /** Adds a blob to the document. */
-    public void uploadBlob(DocumentService document, byte[] bytes, Outcome<Handle> outcome) {
-        Runnable upload = () -> container.parts.blobs.upload(document, bytes, outcome);
-        if (container.deltas.checking()) {
-            container.history.ifSameDocument(document, outcome, upload);
-        } else {
-            upload.run();
-        }
-    }
-
-    /** Sets the application's listener for the container that replaces this one. */
-    public void onReplacement(Listener<? super Replacement> listener) {
-        container.replaceWith(listener);
-    }
-
-    /** Returns the list of returned work, which is collected from the first call on. */
-    public ReturnedStates returned() {
-        ReturnedStates list = container.submissions.returns.list;
-        return list != null ? list : new ReturnedStates(container, new StoredCopy());
-    }
-
     /** Returns whether returned work is collected. Only then are the following methods called. */
-    public boolean collects() {
-        return container.submissions.returns.list != null;
-    }
+    public abstract boolean collects();
 
     /** Returns whether the edits that the current message makes ineffective are to be returned. */
     public boolean watches() {
@@ -135,21 +89,26 @@ public class WorkStore {
      * @param before what the channels that the current message has changed have shown before it, which the copy must show. If there
      *               are none, no pending batch is on its way
      */
-    public ReturnedState capture(Map<Channel, EarlierView> before) {
-        return list().capture(container, before);
-    }
+    public abstract ReturnedState capture(Map<Channel, EarlierView> before);
 
     /** Called when a state has its first edits. */
-    public void began(ReturnedState state) {
-        list().began(state);
-    }
+    public abstract void began(ReturnedState state);
 
     /** Called when its edits are complete. There are none if their places have been brought back. */
-    public void ended(ReturnedState state) {
-        list().ended(container, state);
-    }
+    public abstract void ended(ReturnedState state);
 
-    private ReturnedStates list() {
-        return Objects.requireNonNull(container.submissions.returns.list);
-    }
+    /** Returns whether there is a list of returned work that the application can read. */
+    public abstract boolean lists();
+
+    /** Returns whether that list has any work. */
+    public abstract boolean hasReturned();
+
+    /** Lists edits that cannot be sent. A store on the device takes them over by itself. */
+    public abstract void unsent(List<UnsentEdit> edits);
+
+    /** Tells the list that an edit is about to be acknowledged, which can settle earlier work for the same place. */
+    public abstract void saving(PendingOp.Edit edit);
+
+    /** Passes the listed work to the application, if there is a list. */
+    public abstract void deliver();
 }

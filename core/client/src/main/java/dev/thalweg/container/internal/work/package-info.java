@@ -1,12 +1,10 @@
 /**
- * Gives back the edits that a document lacks. {@code Returns} collects them, {@code ReturnedStates} lists them for the application,
- * and the {@code WorkStore} of a container decides where they and the pending batches wait.
+ * Finds the edits that a document must not get or has lost, and collects them for their author. Start with {@code Returns}.
  *
- * <p>{@code Nacks} passes a deferred batch to {@code Deferrals}, and a rejected one to {@code Withdrawing}.
- * {@code DeletedWork} finds the edits whose place was deleted. Before a resubmission, {@code LateEdits} withdraws the
- * batches that would destroy work which their author has not seen. {@code UnsentEdits} describes an edit with its id
- * and its reason, and {@code EditDescriptions} finds its places. {@code ReturnedItems} divides each piece into items,
- * and {@code RepeatedEdits} makes those of a tree again.
+ * <p>{@code Withdrawals} takes back the batches that the service has rejected, and those in which {@code LateEdits} has found an
+ * edit that would destroy work which its author has not seen. {@code Resubmissions} sends the others again. {@code DeletedWork}
+ * finds the edits whose place was deleted. The {@code WorkStore} of a container decides where the returned work and the pending
+ * batches wait, and {@code ReturnedItems} divides each piece of that work into items.
  */
 @NullMarked
 package dev.thalweg.container.internal.work;

@@ -7,7 +7,7 @@ import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.Resolved;
 import dev.thalweg.container.Rig;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.container.internal.GarbageState;
+import dev.thalweg.container.internal.format.GarbageState;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.directory.SharedDirectory;

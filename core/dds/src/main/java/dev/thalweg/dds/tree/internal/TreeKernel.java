@@ -470,7 +470,7 @@ public final class TreeKernel
     }
 
     @Override
-    public boolean encodesLate() {
+    public boolean encodesLazily() {
         return !pending.late.isEmpty();
     }
 
@@ -488,7 +488,7 @@ public final class TreeKernel
     public boolean isIndependent(ChannelOperation operation) {
         host().changing();
         showTrunk();
-        return encodesLate() && commitOf(operation).reference >= timeline.lastRemote
+        return encodesLazily() && commitOf(operation).reference >= timeline.lastRemote
                 && IndependentCommits.isIndependent(timeline, commitOf(operation));
     }
 

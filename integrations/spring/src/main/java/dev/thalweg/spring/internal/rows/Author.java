@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.container.internal.format.RestoreClient;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.Authorities;

@@ -1,6 +1,6 @@
 package dev.thalweg.server.internal.http.history;
 
-import dev.thalweg.container.internal.StoredComments;
+import dev.thalweg.container.internal.format.StoredComments;
 import dev.thalweg.history.internal.Authors;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;

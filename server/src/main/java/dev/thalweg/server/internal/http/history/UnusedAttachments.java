@@ -1,6 +1,6 @@
 package dev.thalweg.server.internal.http.history;
 
-import dev.thalweg.container.internal.GarbageState;
+import dev.thalweg.container.internal.format.GarbageState;
 import dev.thalweg.container.internal.replica.ContainerPast;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.dds.Handle;

@@ -1,6 +1,6 @@
 package dev.thalweg.spring.internal.rows.model;
 
-import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.container.internal.format.RestoreClient;
 import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.spring.internal.rows.Rejected;

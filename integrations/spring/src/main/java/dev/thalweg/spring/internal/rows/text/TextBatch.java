@@ -1,7 +1,7 @@
 package dev.thalweg.spring.internal.rows.text;
 
-import dev.thalweg.container.internal.Rebasing;
-import dev.thalweg.container.internal.RecentBatches;
+import dev.thalweg.container.internal.format.BatchIds;
+import dev.thalweg.container.internal.format.Rebasing;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.internal.session.BatchCheck.Submission;
@@ -34,7 +34,7 @@ public record TextBatch(Ids ids, String clientId, int sequenceNumber, int stored
         }
 
         String firstId() {
-            return RecentBatches.id(origin, (int) first);
+            return BatchIds.id(origin, (int) first);
         }
 
         long count() {
