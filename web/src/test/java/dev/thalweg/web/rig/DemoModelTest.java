@@ -109,7 +109,8 @@ class DemoModelTest {
         assertThat(model.status()).isEqualTo(
                 panel.returnsSecondEdit() ? new DemoStatus.LinkCut(List.of("B"), 1) : new DemoStatus.Revising(2, 2));
         settle();
-        assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
+        assertThat(model.status()).isEqualTo(
+                panel.returnsSecondEdit() ? new DemoStatus.WithReturnedWork(List.of("B")) : new DemoStatus.Converged());
         assertThat(values(0, panel.id())).isEqualTo(values(1, panel.id()));
         // Both clients also send an accept message for a pact. A late edit is never sent.
         assertThat(travelled).hasSize(panel.id().equals("pact-map") ? 12 : panel.returnsSecondEdit() ? 2 : 6);
@@ -337,7 +338,7 @@ class DemoModelTest {
             assertThat(late.canStart()).isTrue();
             late.start();
             settle();
-            assertThat(model.status()).isEqualTo(new DemoStatus.Converged());
+            assertThat(model.status()).isEqualTo(new DemoStatus.WithReturnedWork(List.of("B")));
             assertThat(late.step()).isEqualTo(3);
             Replica b = model.replicas().get(1);
             assertThat(row(b, "upper-reach").value()).isEqualTo(soundings);
