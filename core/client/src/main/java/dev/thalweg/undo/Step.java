@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * undo. In a tree, no write is replaced across another kind of edit, or if the step has edited inside its value. In a
  * matrix, none is replaced across an edit of rows or columns.
  *
- * The undo of the acknowledged edits is one batch. That of each pending edit is a batch of its own, which is withdrawn
+ * The undo of the acknowledged edits is one batch. The undo of each pending edit is a batch of its own, which is withdrawn
  * if the edit is rejected.
  */
 final class Step {

@@ -333,7 +333,7 @@ public final class UndoRedoStackManager {
         return step;
     }
 
-    /** Runs a task that records one operation of a restore. Those of one client are one step. */
+    /** Runs a task that records one operation of a restore. The operations of one client are one step. */
     void recordRestore(String clientId, Runnable record) {
         restoring = clientId;
         try {

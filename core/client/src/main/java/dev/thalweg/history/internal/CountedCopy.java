@@ -60,7 +60,7 @@ final class CountedCopy {
         }
     }
 
-    /** Corrects the estimate. That of a summary is too low for trees, whose format is compact. */
+    /** Corrects the estimate. The estimate of a summary is too low for trees, whose format is compact. */
     void measure(ContainerRuntime state) {
         if (memory.isLimited()) {
             measured = Math.max(stored, MemoryEstimate.ofContent(state));

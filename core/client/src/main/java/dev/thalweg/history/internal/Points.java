@@ -68,7 +68,7 @@ public final class Points {
     }
 
     /**
-     * Returns the summary from which a point is loaded. That of a named version needs no messages.
+     * Returns the summary from which a point is loaded. The summary of a named version needs no messages.
      *
      * @throws HistoryException if the point is not kept
      */

@@ -16,7 +16,7 @@ public interface LinkedParts {
     /** The name of the part in which a link records what is linked. The history does not list its changes. */
     String MARKS = "thalweg:link";
 
-    /** Those of a document without a link. */
+    /** The linked parts of a document without a link. */
     LinkedParts NONE = (part, only, earlier, present, omit) -> false;
 
     /** Receives what counts the memory of the restore, before any other call. */

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** Divides the changes of a tree into writes to single fields, and to the presence and the place of single elements. */
 /*
  * An edit can reach one result in several ways, such as by setting a field or by replacing the object around it, and
- * restores and links insert copies. So nodes have ids that outlast them. That of a node under a key consists of its place and
- * its shape. That of an element is its first node, and a copy inherits it: one with the same identifier or, without that,
+ * restores and links insert copies. So nodes have ids that outlast them. The id of a node under a key consists of its place and
+ * its shape. The id of an element is its first node, and a copy inherits it: one with the same identifier or, without that,
  * with the same array and content.
  */
 final class TreeWrites {

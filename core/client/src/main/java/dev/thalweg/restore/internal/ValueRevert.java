@@ -47,7 +47,7 @@ final class ValueRevert implements StructureRevert {
     private final Map<List<String>, List<Write>> writes = new LinkedHashMap<>();
     private boolean counts;
 
-    /** Returns whether it can revert a change. That of a subdirectory has an empty object as its value. */
+    /** Returns whether it can revert a change. The change of a subdirectory has an empty object as its value. */
     static boolean supports(SharedObject<?, ?> structure, Change change) {
         boolean writes = change.kind() == Change.Kind.SET || change.kind() == Change.Kind.REMOVE;
         return writes && (structure instanceof SharedMap || structure instanceof SharedOrMap

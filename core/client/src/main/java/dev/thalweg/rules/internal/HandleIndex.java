@@ -28,7 +28,7 @@ final class HandleIndex {
     static class Target {
         /** The names of the parts that it is itself. */
         List<String> parts = List.of();
-        /** Those of them that the current batch has added. */
+        /** The names among them that the current batch has added. */
         List<String> newParts = List.of();
         /** Whether it was added while this index existed. Otherwise it may have had parts that are unknown here. */
         boolean added;

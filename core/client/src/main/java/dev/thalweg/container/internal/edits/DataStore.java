@@ -48,7 +48,7 @@ public final class DataStore {
     }
 
     void remove(Channel channel) {
-        // That of another client may have taken its place.
+        // A channel of another client may have taken its place.
         if (channels.get(channel.id()) == channel) {
             channels.remove(channel.id());
         }

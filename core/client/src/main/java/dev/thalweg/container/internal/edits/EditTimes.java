@@ -15,7 +15,7 @@ public final class EditTimes {
     public static final class Latest {
         private String clientId = "";
         private int sequenceNumber;
-        /* That of the latest edit of another client than this one. */
+        /* The sequence number of the latest edit of another client than this one. */
         private int otherAt;
         private @Nullable JsonValue value;
         /* The sequence number of each user's latest edit. The service notes none. */

@@ -14,7 +14,7 @@ import dev.thalweg.protocol.MessageBody;
  * operation that is too deep quarantines its channel, and the other operations of the message are applied.
  */
 public final class DeepContents {
-    /* That of other operations than those of trees. */
+    /* The limit for all operations except those of trees. */
     private static final int MAX_DEPTH = JsonLimits.DEFAULT.maxDepth() + 28;
     /* What is cut off at this depth belongs to an operation that exceeds the limit of its channel. */
     private static final JsonLimits LIMITS = MessageBody.CONTENTS;

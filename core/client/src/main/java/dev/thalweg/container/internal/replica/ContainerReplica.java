@@ -64,7 +64,7 @@ public final class ContainerReplica implements Interceptor {
     private Predicate<ReplicaOperation> omitted = operation -> false;
     /* The batch that is being applied, or null for a message of the log. */
     private @Nullable Prepared applying;
-    /* That of the message of the log that is being applied. */
+    /* The cost of the message of the log that is being applied. */
     private @Nullable DecodingCost cost;
     private @Nullable ReplicaProblem found;
     /* Of the message that is being applied. */
@@ -366,7 +366,7 @@ public final class ContainerReplica implements Interceptor {
         private boolean missesCopy;
         /* What its author has not seen, if late edits are checked. */
         private LateCheck.@Nullable Missed missed;
-        /* Those of the first message that has any. */
+        /* The marks of the first message that has any. */
         private MessageDecoder.Marks first = MessageDecoder.Marks.NONE;
         /* The client sequence number of the first message that is more than a chunk, or 0. */
         private int firstCsn;

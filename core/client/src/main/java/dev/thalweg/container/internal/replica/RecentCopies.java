@@ -43,9 +43,9 @@ final class RecentCopies {
 
     private final ContainerRuntime container;
     private final int loadedAt;
-    /* Those after the minimum sequence number, oldest first. */
+    /* The edits after the minimum sequence number, oldest first. */
     private final ArrayDeque<Edit> edits = new ArrayDeque<>();
-    /* Those of them that name a removal. Every operation is compared with these. */
+    /* The edits among them that name a removal. Every operation is compared with these. */
     private final ArrayDeque<Edit> copies = new ArrayDeque<>();
 
     RecentCopies(ContainerRuntime container, int loadedAt) {

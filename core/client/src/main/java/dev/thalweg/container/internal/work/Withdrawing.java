@@ -359,7 +359,7 @@ final class Withdrawing {
                 return false;
             }
             if (channel != null && channel.withdrawal != null && operation instanceof PendingOp.Edit edit) {
-                // An undo stack corrects its undos. That of an earlier page is gone, and with it the right value.
+                // An undo stack corrects its undos. The stack of an earlier page is gone, and with it the right value.
                 if (stored == null && batch.number == 0 && edit.marks().value.has(Marks.AGAIN)
                         && channel.withdrawal.repeatsRemoved(edit.operation())) {
                     return false;
