@@ -1,7 +1,7 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.dds.Handle;
-import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -70,7 +70,7 @@ public final class RevertRequest {
         JsonObject.Builder place = JsonObject.builder().put("part", change.part())
                 .put("path", JsonArray.ofStrings(change.path()))
                 .putIfPresent("structure", structure == null ? null : structure.path())
-                .put("kind", Replay.name(change.kind()));
+                .put("kind", HistoryReplicas.name(change.kind()));
         // Only the changes of a text need their values to be told apart.
         return change.position() < 0 ? place.build() : place.put("position", change.position())
                 .putIfPresent("before", change.before()).putIfPresent("after", change.after()).build();

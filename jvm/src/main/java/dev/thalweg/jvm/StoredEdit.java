@@ -1,7 +1,7 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.dds.Handle;
-import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -69,7 +69,7 @@ public record StoredEdit(int sequenceNumber, Instant time, Author user, List<Cha
         String structure = json.optionalString("structure");
         return new StoredChange(json.string("part"), HistoryJson.strings(json, "path"),
                 structure == null ? null : new Handle(structure), json.optionalBool("listsContent", false),
-                Replay.kind(json.string("kind")), json.optionalInteger("position", 0, Integer.MAX_VALUE, -1),
+                HistoryReplicas.kind(json.string("kind")), json.optionalInteger("position", 0, Integer.MAX_VALUE, -1),
                 json.get("before"), json.get("after"),
                 json.has("identifiers") ? HistoryJson.strings(json, "identifiers") : List.of(),
                 parent(json.optionalObject("oldParent")), parent(json.optionalObject("newParent")));

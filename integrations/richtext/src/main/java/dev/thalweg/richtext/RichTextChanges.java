@@ -4,7 +4,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
-import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.history.internal.TextChanges;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -75,7 +75,7 @@ public final class RichTextChanges {
         }
 
         static TextChange of(JsonObject change) throws ProtocolException {
-            Change.Kind kind = Replay.kind(change.string("kind"));
+            Change.Kind kind = HistoryReplicas.kind(change.string("kind"));
             return new TextChange(List.of(change.string("part"), change.array("path")),
                     change.optionalBool("listsContent", false), kind, Attributes.integer(change, "position", -1),
                     insert(change.get(kind == Change.Kind.REMOVE ? "before" : "after")));

@@ -2,7 +2,7 @@ package dev.thalweg.service.simulation;
 
 import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.history.internal.HistoryException;
-import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -139,7 +139,7 @@ final class Backend {
         Oracle.Restore restore = new Oracle.Restore(point);
         Link own = new Link(world, node.threads, caller, null, restore);
         own.latency = 1 + random.nextInt(10);
-        Restorer.run(world.services(own, node.threads).withClient(Replay.RESTORER), request, 20_000,
+        Restorer.run(world.services(own, node.threads).withClient(HistoryReplicas.RESTORER), request, 20_000,
                 e -> oracle.report(new Violation(e)), world.call("the restore", node.threads, result -> {
                     world.note("the restore gives " + result);
                     oracle.restored(restore, number(result, "sequenceNumber"));

@@ -29,7 +29,7 @@ final class CountedCopy {
         applies(0);
     }
 
-    /** Returns that of a replica which a {@link Replay} has loaded. */
+    /** Returns that of a replica which a {@link HistoryReplicas} has loaded. */
     static CountedCopy of(ContainerReplica replica) {
         return replica.companion(CountedCopy.class, _ -> {
             throw new IllegalArgumentException("no replay has loaded this replica");

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class RestoreLog<X extends Exception> implements FollowedLog<X> {
     private static final String DELETED = "the operations since the point have been deleted";
 
-    private final Replay<X> replay;
+    private final HistoryReplicas<X> replay;
     private final ContainerReplica earlier;
     private final LinkedParts link;
     private final int point;
@@ -24,7 +24,7 @@ final class RestoreLog<X extends Exception> implements FollowedLog<X> {
     private Lineage lineage = Lineage.empty();
 
     /** Follows what is stored now, so that little is left to do while other restores wait. */
-    RestoreLog(Replay<X> replay, ContainerReplica earlier, LinkedParts link) throws X, HistoryException {
+    RestoreLog(HistoryReplicas<X> replay, ContainerReplica earlier, LinkedParts link) throws X, HistoryException {
         this.replay = replay;
         this.earlier = earlier;
         this.link = link;
@@ -56,7 +56,7 @@ final class RestoreLog<X extends Exception> implements FollowedLog<X> {
         } catch (HistoryException e) {
             giveUp(e);
         } catch (ProtocolException e) {
-            throw Replay.unreadable(e);
+            throw HistoryReplicas.unreadable(e);
         }
     }
 
@@ -72,7 +72,7 @@ final class RestoreLog<X extends Exception> implements FollowedLog<X> {
             // The estimate grows with each operation, so this also happens to documents that clients open easily.
             giveUp("the operations since the point need too much memory");
         } catch (ProtocolException e) {
-            throw Replay.unreadable(e);
+            throw HistoryReplicas.unreadable(e);
         }
         try {
             // What has been erased since the request must not come back.
@@ -84,7 +84,7 @@ final class RestoreLog<X extends Exception> implements FollowedLog<X> {
                 throw e;
             }
         } catch (ProtocolException e) {
-            throw Replay.unreadable(e);
+            throw HistoryReplicas.unreadable(e);
         }
         return lineage;
     }
@@ -113,7 +113,7 @@ final class RestoreLog<X extends Exception> implements FollowedLog<X> {
 
     private void giveUp(String reason) {
         if (follower != null) {
-            Replay.drop(follower);
+            HistoryReplicas.drop(follower);
         }
         follower = null;
         lineage = Lineage.unknown(reason);

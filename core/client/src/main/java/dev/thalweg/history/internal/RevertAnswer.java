@@ -22,7 +22,7 @@ final class RevertAnswer {
     private static JsonArray json(List<Work> all) {
         return new JsonArray(all.stream().<JsonValue>map(work -> JsonObject.builder()
                 .put("sequenceNumber", work.edit().sequenceNumber()).put("user", work.edit().user())
-                .put("change", Replay.json(work)).build()).toList());
+                .put("change", HistoryReplicas.json(work)).build()).toList());
     }
 
     /**
@@ -34,7 +34,7 @@ final class RevertAnswer {
         for (Change change : changes) {
             // A row takes its content along when it moves.
             boolean moves = change.kind() == Change.Kind.MOVE;
-            essence.add(place(change).put("kind", Replay.name(change.kind()))
+            essence.add(place(change).put("kind", HistoryReplicas.name(change.kind()))
                     .putIfPresent("before", moves ? null : change.before())
                     .putIfPresent("after", moves ? null : change.after()).build());
         }

@@ -31,7 +31,7 @@ public final class RevertLog<X extends Exception> implements FollowedLog<X> {
     /* The earlier state, the follower, and a draft or the client. A digest and a link need one more each. */
     private static final int COPIES = 3;
 
-    private final Replay<X> replay;
+    private final HistoryReplicas<X> replay;
     private final LinkedParts link;
     private final @Nullable String digest;
     private final int point;
@@ -48,11 +48,11 @@ public final class RevertLog<X extends Exception> implements FollowedLog<X> {
      *
      * @throws HistoryException with 410 if the history no longer has the edits, and with 400 if they lack a change
      */
-    public RevertLog(Replay<X> replay, JsonObject arguments, LinkedParts link)
+    public RevertLog(HistoryReplicas<X> replay, JsonObject arguments, LinkedParts link)
             throws X, ProtocolException, HistoryException {
         this.replay = replay;
         this.link = link;
-        ChosenChanges chosen = new ChosenChanges(arguments.array("edits"), Replay::kind);
+        ChosenChanges chosen = new ChosenChanges(arguments.array("edits"), HistoryReplicas::kind);
         digest = arguments.optionalString("digest");
         point = chosen.first() - 1;
         HistorySource<X> source = replay.source();
@@ -107,7 +107,7 @@ public final class RevertLog<X extends Exception> implements FollowedLog<X> {
         } catch (EditTooLarge e) {
             throw RestoreRefused.of(e);
         } catch (ProtocolException e) {
-            throw Replay.unreadable(e);
+            throw HistoryReplicas.unreadable(e);
         } catch (HistoryException e) {
             throw new RestoreRefused(e.failure());
         }
@@ -125,7 +125,7 @@ public final class RevertLog<X extends Exception> implements FollowedLog<X> {
                 }
             }
         } catch (ProtocolException | ReplicaTooLarge e) {
-            throw Replay.unreadable(e);
+            throw HistoryReplicas.unreadable(e);
         }
     }
 

@@ -33,13 +33,13 @@ import java.util.List;
  * @param <X> what a read of the history throws
  */
 public final class SimulatedRestore<X extends Exception> {
-    private final Replay<X> replay;
+    private final HistoryReplicas<X> replay;
     private final Restorer.Request request;
     private final FollowedLog<X> log;
     private final int point;
 
     /** @param point the state in which the restore would begin. That may be later than the head of the source */
-    SimulatedRestore(Replay<X> replay, Restorer.Request request, FollowedLog<X> log, int point) {
+    SimulatedRestore(HistoryReplicas<X> replay, Restorer.Request request, FollowedLog<X> log, int point) {
         this.replay = replay;
         this.request = request;
         this.log = log;
@@ -66,7 +66,7 @@ public final class SimulatedRestore<X extends Exception> {
                 throw new HistoryException(
                         Failure.permanent(403, locked ? Reasons.partLocked(part) : Reasons.partForbidden(part)));
             }
-            described.add(Replay.json(change));
+            described.add(HistoryReplicas.json(change));
         }
         JsonObject preview = Omissions.put(JsonObject.builder().put("changes", new JsonArray(described)), omitted)
                 .build();
@@ -89,7 +89,7 @@ public final class SimulatedRestore<X extends Exception> {
             Lineage lineage = log.follow(point);
             return draft.edit(() -> omitted.addAll(request.simulate(draft, lineage)), draft.container());
         } catch (ProtocolException e) {
-            throw Replay.unreadable(e);
+            throw HistoryReplicas.unreadable(e);
         } finally {
             counted.forEach(CountedCopy::drop);
         }
@@ -103,14 +103,14 @@ public final class SimulatedRestore<X extends Exception> {
             List<Change> changes = new ArrayList<>(ChangeRecorder.apply(replica, message).changes());
             // Users do not see the anchors of comments follow their words, and a new comment must not outdate the preview.
             changes.removeIf(change -> change.kind() == Change.Kind.INTERVAL || change.part().isEmpty());
-            Replay.drop(replica);
+            HistoryReplicas.drop(replica);
             return changes;
         } catch (EditTooLarge e) {
             throw refusal(RestoreRefused.of(e));
         } catch (RestoreRefused e) {
             throw refusal(e);
         } catch (ReplicaTooLarge e) {
-            throw Replay.unreadable(e);
+            throw HistoryReplicas.unreadable(e);
         }
     }
 

@@ -26,7 +26,7 @@ public record TextChanges(List<TextEdit> earlier, List<JsonObject> edits, List<T
     }
 
     /** Reads what the arguments {@code from}, {@code to} and {@code text} of a request name. */
-    public static <X extends Exception> TextChanges read(Replay<X> replay, JsonObject arguments)
+    public static <X extends Exception> TextChanges read(HistoryReplicas<X> replay, JsonObject arguments)
             throws X, ProtocolException, HistoryException {
         String name = arguments.string("text");
         int from = Points.read(replay.source(), arguments, "from");

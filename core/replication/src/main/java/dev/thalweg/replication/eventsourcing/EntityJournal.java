@@ -63,8 +63,8 @@ final class EntityJournal<E, S> {
      * @param limit if not null, an event that depends only on these can be added afterwards
      */
     void load(@Nullable VersionVector limit, Outcome<@Nullable Void> outcome) {
-        new Replay<>(entity, with.journal(), name, with.options().snapshotEvery(), limit,
-                Outcome.<Replay.Result<E, S>>then(outcome, read -> {
+        new HistoryLoader<>(entity, with.journal(), name, with.options().snapshotEvery(), limit,
+                Outcome.<HistoryLoader.Result<E, S>>then(outcome, read -> {
                     history = read.history();
                     snapshot = read.snapshot();
                     version = read.version();
@@ -118,7 +118,7 @@ final class EntityJournal<E, S> {
     }
 
     void witness(@Nullable Stamp stamp) {
-        last = stamp == null ? last : Replay.later(last, stamp);
+        last = stamp == null ? last : HistoryLoader.later(last, stamp);
     }
 
     /** Returns the base state as a message. */

@@ -5,7 +5,7 @@ import dev.thalweg.bench.Rounds;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.testkit.trace.History;
 import dev.thalweg.testkit.trace.HistoryFiles;
-import dev.thalweg.testkit.trace.Replay;
+import dev.thalweg.testkit.trace.TracePlayer;
 import dev.thalweg.testkit.workload.DocumentWork;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ public final class TextBenchmark implements Callable<Integer> {
     }
 
     private String row(String name, History history) {
-        TextDocument document = Replay.play(history);
+        TextDocument document = TracePlayer.play(history);
         DocumentWork work = DocumentWork.of(history);
         boolean typed = document.graph().runs() == 1;
         boolean live = !typed && history.events() < LIVE_EVENTS;

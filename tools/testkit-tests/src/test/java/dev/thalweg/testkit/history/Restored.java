@@ -10,7 +10,7 @@ import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.ServiceFactory;
-import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
@@ -160,7 +160,7 @@ final class Restored {
             return lineage;
         };
         Running restore = new Running(service.link());
-        Restorer.run(new ContainerServices(restore.link, timers, ids, TYPES).withClient(Replay.RESTORER),
+        Restorer.run(new ContainerServices(restore.link, timers, ids, TYPES).withClient(HistoryReplicas.RESTORER),
                 new Restorer.Request(ID, earlier, log, parts.length == 0 ? null : List.of(parts)), LIMIT_MILLIS,
                 restore.errors::add, restore);
         return restore;

@@ -49,9 +49,9 @@ class HistoriesTest {
     }
 
     private static @Nullable String play(History history, int seed, boolean live) {
-        String failure = Replay.whole(history);
-        failure = failure == null ? Replay.inOtherOrders(history, new Rng(seed)) : failure;
-        return failure == null && live ? Replay.live(history) : failure;
+        String failure = TracePlayer.whole(history);
+        failure = failure == null ? TracePlayer.inOtherOrders(history, new Rng(seed)) : failure;
+        return failure == null && live ? TracePlayer.live(history) : failure;
     }
 
     /** Generated with {@code ./dev trace --make 120 --seed 1}. */
@@ -125,14 +125,14 @@ class HistoriesTest {
                 new TextRun(new EventId("author", 4), List.of(new EventId("author", 3)), List.of(
                         new TextOperation.Delete(3, 1), new TextOperation.Insert(3, "c"),
                         new TextOperation.Delete(1, 2))));
-        assertThat(Replay.whole(history)).isNull();
+        assertThat(TracePlayer.whole(history)).isNull();
     }
 
     @Test
     void wrongResultsAreReported() throws ProtocolException {
         History history = HistoryReader.read(
                 JsonValue.parse("{\"txns\":[{\"patches\":[[0,0,\"abc\"]]}],\"endContent\":\"abd\"}"));
-        assertThat(Replay.whole(history))
+        assertThat(TracePlayer.whole(history))
                 .isEqualTo("played whole, its text has 3 units and not 3, and is another from unit 2 on");
         assertThatThrownBy(() -> HistoryReader.read(JsonValue.parse("{\"txns\":[{\"span\":[0,1]}]}")))
                 .isInstanceOf(ProtocolException.class).hasMessageStartingWith("turn 0: ");

@@ -6,7 +6,7 @@ import dev.thalweg.testkit.Rng;
 import dev.thalweg.testkit.trace.History;
 import dev.thalweg.testkit.trace.HistoryFiles;
 import dev.thalweg.testkit.trace.HistoryGenerator;
-import dev.thalweg.testkit.trace.Replay;
+import dev.thalweg.testkit.trace.TracePlayer;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -44,10 +44,10 @@ final class Traces {
         histories++;
         String failure;
         try {
-            failure = Replay.whole(history);
+            failure = TracePlayer.whole(history);
             if (failure == null && (orders || history.events() < WORTH_A_LINE)) {
-                failure = Replay.inOtherOrders(history, new Rng(histories));
-                failure = failure == null ? Replay.live(history) : failure;
+                failure = TracePlayer.inOtherOrders(history, new Rng(histories));
+                failure = failure == null ? TracePlayer.live(history) : failure;
             }
         } catch (IllegalArgumentException e) {
             failure = e.getMessage();
@@ -63,8 +63,8 @@ final class Traces {
     }
 
     private static String figures(History history) throws IOException {
-        byte[] file = Replay.play(history).encode(false);
-        byte[] cached = Replay.play(history).encode(true);
+        byte[] file = TracePlayer.play(history).encode(false);
+        byte[] cached = TracePlayer.play(history).encode(true);
         double cold = Double.MAX_VALUE;
         double load = Double.MAX_VALUE;
         @Nullable

@@ -6,7 +6,7 @@ import dev.thalweg.eventgraph.TextRun;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.trace.History;
 import dev.thalweg.testkit.trace.Orders;
-import dev.thalweg.testkit.trace.Replay;
+import dev.thalweg.testkit.trace.TracePlayer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +19,7 @@ final class HistoryWork implements DocumentWork {
 
     HistoryWork(History history) {
         this.history = history;
-        document = Replay.play(history);
+        document = TracePlayer.play(history);
         if (!document.text().equals(history.end())) {
             throw new IllegalArgumentException("the history does not yield its recorded text");
         }

@@ -4,7 +4,7 @@ import dev.thalweg.history.internal.Authors;
 import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.history.internal.Periods;
 import dev.thalweg.history.internal.Points;
-import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.history.internal.RevertLog;
 import dev.thalweg.history.internal.TextChanges;
 import dev.thalweg.json.JsonArray;
@@ -114,7 +114,7 @@ public final class History {
         // A link brings the document up to date, so it comes before the latest point is read.
         LinkedParts link = request.restores() ? link(key) : LinkedParts.NONE;
         StoredHistory source = source(key, documents.limits().oldest(key, caller.scopes()));
-        Replay<StoreException> replay = new Replay<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes(),
+        HistoryReplicas<StoreException> replay = new HistoryReplicas<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes(),
                 memory);
         try {
             return switch (request) {

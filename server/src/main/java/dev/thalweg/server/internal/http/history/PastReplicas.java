@@ -2,7 +2,7 @@ package dev.thalweg.server.internal.http.history;
 
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.history.internal.HistoryException;
-import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.internal.session.Loads;
 import dev.thalweg.server.internal.session.Replicas;
@@ -33,7 +33,7 @@ public final class PastReplicas {
         StoredHistory source = new StoredHistory(store, key, header, new SummaryChains(store), 0);
         return replicas.loads().<ContainerReplica, HistoryException>run(Loads.Purpose.HISTORY, key, load -> {
             source.readFor(load);
-            return new Replay<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes()).replicaAt(point);
+            return new HistoryReplicas<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes()).replicaAt(point);
         });
     }
 }

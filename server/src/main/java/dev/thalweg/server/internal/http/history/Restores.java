@@ -3,7 +3,7 @@ package dev.thalweg.server.internal.http.history;
 import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.driver.ServiceFactory;
-import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.jvm.ServiceException;
@@ -37,7 +37,7 @@ public record Restores(BiFunction<TokenClaims, Timers, ServiceFactory> clients) 
         CompletableFuture<JsonObject> response = machine.ask(outcome -> {
             Platform platform = machine.platform();
             Restorer.run(new ContainerServices(clients.apply(caller, platform.timers()), platform.timers(),
-                    platform.ids(), Replicas.TYPES, ContainerOptions.DEFAULT, Replay.RESTORER), request,
+                    platform.ids(), Replicas.TYPES, ContainerOptions.DEFAULT, HistoryReplicas.RESTORER), request,
                     StoredHistory.MAX_SECONDS * 1000.0, unexpected::set, outcome);
         });
         // Only then has the client left the document.

@@ -1,7 +1,7 @@
 package dev.thalweg.server.internal.http.history;
 
 import dev.thalweg.history.internal.HistoryException;
-import dev.thalweg.history.internal.Replay;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -24,7 +24,7 @@ public final class RestoreRequests {
         StoredHistory source = new StoredHistory(store, key, store.header(key), new SummaryChains(store), 0);
         return replicas.loads().<Restorer.Request, HistoryException>run(Loads.Purpose.HISTORY, key, load -> {
             source.readFor(load);
-            return new Replay<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes())
+            return new HistoryReplicas<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes())
                     .restore(JsonObject.of("sequenceNumber", JsonValue.of(point)), LinkedParts.NONE);
         });
     }

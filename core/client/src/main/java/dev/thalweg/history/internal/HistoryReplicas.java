@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param maxBytes the estimated memory that a replica may use
  * @param memory   counts each replica and draft until it is {@linkplain #drop dropped}
  */
-public record Replay<X extends Exception>(HistorySource<X> source, String documentId, ChannelTypes types,
+public record HistoryReplicas<X extends Exception>(HistorySource<X> source, String documentId, ChannelTypes types,
         long maxBytes, RestoreMemory memory) {
     /** The client that makes the edit of a restore. */
     public static final Client RESTORER = new Client(ConnectionMode.WRITE, true, HistorySource.RESTORE,
@@ -64,7 +64,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
             Change.Kind.INTERVAL, "interval", Change.Kind.SCHEMA, "schema");
 
     /** Creates one for a request that is no restore. */
-    public Replay(HistorySource<X> source, String documentId, ChannelTypes types, long maxBytes) {
+    public HistoryReplicas(HistorySource<X> source, String documentId, ChannelTypes types, long maxBytes) {
         this(source, documentId, types, maxBytes, RestoreMemory.unlimited());
     }
 

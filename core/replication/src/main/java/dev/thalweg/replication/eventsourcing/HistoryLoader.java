@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Reads the stream of an entity into a {@link History}, from the latest state that is valid and readable. Old events are folded
  * on the way, as far as no later record is concurrent with them.
  */
-final class Replay<E, S> {
+final class HistoryLoader<E, S> {
     /* Ends the attempt with one state of the snapshot. */
     private static final Failure VOID = Failure.permanent(0, "a later event does not depend on this state");
 
@@ -60,7 +60,7 @@ final class Replay<E, S> {
      * @param window the number of recent records that are not folded
      * @param limit  if not null, only these events may be folded
      */
-    Replay(EventSourced<?, E, S> entity, Journal journal, String name, int window, @Nullable VersionVector limit,
+    HistoryLoader(EventSourced<?, E, S> entity, Journal journal, String name, int window, @Nullable VersionVector limit,
             Outcome<Result<E, S>> outcome) {
         this.entity = entity;
         this.journal = journal;

@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a history to documents and compares the results. */
-public final class Replay {
-    private Replay() {}
+public final class TracePlayer {
+    private TracePlayer() {}
 
     /**
      * Returns a document with the complete history.
