@@ -19,7 +19,7 @@ final class EventStore {
     private int self = -1;
     /* The events and the saved content of the file that this was loaded from, until the events are needed. */
     private EventFormat.@Nullable Contents unread;
-    private Effect late = (version, firstNew) -> {};
+    private Effect onLoad = (version, firstNew) -> {};
     /* A reusable writer for small updates, which are sent with every keystroke. */
     private @Nullable EventWriter updates;
     private final IntList tail = new IntList(2);
@@ -194,7 +194,7 @@ final class EventStore {
      */
     void loadLater(EventFormat.Contents contents, Effect effect) {
         unread = contents;
-        late = effect;
+        onLoad = effect;
     }
 
     /** Reads the events of the file if that has not happened yet. */
@@ -205,7 +205,7 @@ final class EventStore {
         }
         unread = null;
         try {
-            load(contents, late);
+            load(contents, onLoad);
         } catch (ProtocolException e) {
             unread = contents;
             throw new IllegalStateException("the file that this document was loaded from is damaged: " + e.getMessage(),

@@ -109,7 +109,7 @@ final class OwnEdits {
 
     private void prepare() {
         kernel.summaries.requireEditable();
-        kernel.pending.late.finish();
+        kernel.pending.lazy.finish();
         kernel.settle();
         kernel.tidy();
     }

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /** Adds this client's commits to the timeline, and encodes them again for a resubmission. */
 final class PendingCommits {
     final EarlyEncoding early;
-    final LateEncoding late;
+    final LazyEncoding lazy;
     private final TreeKernel kernel;
     private final Timeline timeline;
     private final Revisions revisions;
@@ -23,7 +23,7 @@ final class PendingCommits {
         this.codec = codec;
         revisions = timeline.revisions;
         early = new EarlyEncoding(timeline);
-        late = new LateEncoding(timeline, this::encodeAgain);
+        lazy = new LazyEncoding(timeline, this::encodeAgain);
     }
 
     void add(Commit commit) {
@@ -36,7 +36,7 @@ final class PendingCommits {
 
     /** See {@link RepeatingKernel#prepareResubmission}. */
     boolean prepare(int reference, Predicate<JsonValue> more) {
-        if (!late.isEmpty() || !early.due(reference)) {
+        if (!lazy.isEmpty() || !early.due(reference)) {
             return true;
         }
         kernel.unsettle();
@@ -64,12 +64,12 @@ final class PendingCommits {
             early.clear();
             repetition.validate(null);
         }
-        encodeAll(!late.isEmpty());
+        encodeAll(!lazy.isEmpty());
     }
 
-    /** Encodes the pending commits for the present state, now or {@linkplain LateEncoding later}. */
+    /** Encodes the pending commits for the present state, now or {@linkplain LazyEncoding later}. */
     void encodeAll(boolean later) {
-        late.clear();
+        lazy.clear();
         boolean canWait = true;
         int reference = kernel.host().reference();
         List<Commit> commits = new ArrayList<>(timeline.pending);
@@ -91,14 +91,14 @@ final class PendingCommits {
                 dropCrossedMoves(commit);
             }
             if (later) {
-                canWait &= late.add(commit);
+                canWait &= lazy.add(commit);
             } else if (!early.use(commit, reference)) {
                 encodeAgain(commit);
             }
             add(commit);
         }
         if (!canWait) {
-            late.finish();
+            lazy.finish();
         }
         kernel.host().received();
     }

@@ -356,7 +356,7 @@ public final class TreeKernel
     @Override
     public ChannelOperation restore(JsonValue contents, int reference) throws ProtocolException {
         JsonObject json = JsonCasts.object(contents, "the operation of a tree");
-        pending.late.finish();
+        pending.lazy.finish();
         host().changing();
         if (!CommitCodec.STALE_VERSION.equals(json.get("version"))) {
             TreeSummary.requireVersion(json, "the operation of a tree");
@@ -417,10 +417,10 @@ public final class TreeKernel
         pending.early.clear();
         Commit commit = own ? commitOf(operation) : null;
         boolean known = commit != null && !commit.stale && commit.sentAs == null;
-        if (!pending.late.isEmpty() && !known && (own || ((TreeOperation) operation).has("schema"))) {
-            pending.late.finish();
+        if (!pending.lazy.isEmpty() && !known && (own || ((TreeOperation) operation).has("schema"))) {
+            pending.lazy.finish();
         }
-        pending.late.finishBefore(context.minimumSequenceNumber());
+        pending.lazy.finishBefore(context.minimumSequenceNumber());
         if (commit != null && commit.undoable != null) {
             commit.undoable.sequenced(context.sequenceNumber());
         }
@@ -471,7 +471,7 @@ public final class TreeKernel
 
     @Override
     public boolean encodesLazily() {
-        return !pending.late.isEmpty();
+        return !pending.lazy.isEmpty();
     }
 
     @Override
@@ -479,7 +479,7 @@ public final class TreeKernel
         host().changing();
         settled = false;
         pending.early.clear();
-        pending.late.clear();
+        pending.lazy.clear();
         timeline.pending.forEach(commit -> duplicates.due |= commit.undoesSequenced() || !commit.origins.isEmpty());
         return new TreeWithdrawal(this, timeline, repetition);
     }
@@ -496,7 +496,7 @@ public final class TreeKernel
     public List<TreeEvent> dropOldest(ChannelOperation operation) {
         showTrunk();
         IndependentCommits.dropOldest(timeline);
-        pending.late.renew();
+        pending.lazy.renew();
         host().received();
         return List.of();
     }
@@ -597,7 +597,7 @@ public final class TreeKernel
     public @Nullable String prepareSummary(int minimumSequenceNumber) {
         edits.finish();
         settled = false;
-        pending.late.finishBefore(minimumSequenceNumber);
+        pending.lazy.finishBefore(minimumSequenceNumber);
         timeline.minimum = Math.max(timeline.minimum, minimumSequenceNumber);
         return summaries.obstacle(timeline);
     }

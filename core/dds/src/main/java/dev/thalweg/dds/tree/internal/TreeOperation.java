@@ -17,7 +17,7 @@ final class TreeOperation implements ChannelOperation, FieldWrite {
     JsonObject json;
     /** What has yet to encode it, or null. Until then, {@link #json} is an earlier form. */
     @Nullable
-    LateEncoding late;
+    LazyEncoding lazy;
 
     TreeOperation(JsonObject json, @Nullable Commit commit) {
         this.json = json;
@@ -38,8 +38,8 @@ final class TreeOperation implements ChannelOperation, FieldWrite {
 
     @Override
     public JsonValue toJson() {
-        while (late != null) {
-            late.advance();
+        while (lazy != null) {
+            lazy.advance();
         }
         return json;
     }

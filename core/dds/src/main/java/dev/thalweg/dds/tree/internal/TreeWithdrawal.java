@@ -218,7 +218,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     /* The tree finds its events by comparing. */
     @Override
     protected List<TreeEvent> finished(List<TreeEvent> all) {
-        kernel.pending.encodeAll(timeline.pending.size() > LateEncoding.FEW);
+        kernel.pending.encodeAll(timeline.pending.size() > LazyEncoding.FEW);
         for (Commit commit : timeline.pending) {
             commit.firstOrder = Math.min(commit.firstOrder, commit.revision.order);
         }

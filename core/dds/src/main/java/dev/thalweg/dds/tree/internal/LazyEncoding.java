@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * changes their positions again. An operation is written for the view at its reference, so it means the same whenever that
  * happens.
  */
-final class LateEncoding {
+final class LazyEncoding {
     /** The number of pending commits up to which all are encoded at once. */
     static final int FEW = 16;
 
@@ -22,7 +22,7 @@ final class LateEncoding {
     private int stepSize;
 
     /** @param encode encodes a commit in the current view and applies it */
-    LateEncoding(Timeline timeline, Function<Commit, TreeOperation> encode) {
+    LazyEncoding(Timeline timeline, Function<Commit, TreeOperation> encode) {
         this.timeline = timeline;
         this.encode = encode;
     }
@@ -34,7 +34,7 @@ final class LateEncoding {
     /** Leaves the waiting operations in their earlier form, because all commits are about to get new ones. */
     void clear() {
         while (!waiting.isEmpty()) {
-            waiting.removeFirst().late = null;
+            waiting.removeFirst().lazy = null;
         }
         stepSize = 1;
     }
@@ -69,7 +69,7 @@ final class LateEncoding {
     }
 
     private void add(TreeOperation operation) {
-        operation.late = this;
+        operation.lazy = this;
         waiting.addLast(operation);
     }
 
@@ -112,7 +112,7 @@ final class LateEncoding {
                 operation.json = encode.apply(commit).json;
                 commit.operation = operation;
                 commit.firstOrder = Math.min(commit.firstOrder, commit.revision.order);
-                waiting.removeFirst().late = null;
+                waiting.removeFirst().lazy = null;
             }
         }
     }
