@@ -77,8 +77,8 @@ final class SubmittedEdits implements ReturnClaims {
         var returns = container.returns;
         returns.claims = this;
         // A container that a store has rebuilt can have returned work already.
-        if (returns.list != null) {
-            returns.list.states().stream().filter(state -> !state.unsent && !returns.isOpen(state))
+        if (container.returned != null) {
+            container.returned.states().stream().filter(state -> !state.unsent && !returns.isOpen(state))
                     .forEach(state -> claim(state.edits));
         }
         while (!acknowledged.isEmpty()) {
@@ -104,7 +104,7 @@ final class SubmittedEdits implements ReturnClaims {
         Submissions submissions = container.submissions;
         Call call = new Call(answer);
         container.runTransaction(() -> {
-            List<PendingOp> operations = submissions.late.checked(() -> submissions.submittedBy(edits));
+            List<PendingOp> operations = container.late.checked(() -> submissions.submittedBy(edits));
             operations.stream().filter(operation -> !operation.automatic()).forEach(operation -> {
                 call.keys.add(operation instanceof PendingOp.Edit edit ? edit.marks().id : operation.path());
                 call.paths.add(operation.path());
@@ -196,11 +196,11 @@ final class SubmittedEdits implements ReturnClaims {
         Submissions submissions = container.submissions;
         if (submissions.count() == 0) {
             // The event Saved, after which a document is closed, precedes that.
-            submissions.returns.end();
+            container.returns.end();
         }
         while (!sent.isEmpty() && isDecided(sent.getFirst().batch)) {
             Call call = sent.removeFirst();
-            call.batch = submissions.returns.mayReturnAcknowledged() ? submissions.latest() : call.batch;
+            call.batch = container.returns.mayReturnAcknowledged() ? submissions.latest() : call.batch;
             acknowledged.add(call);
         }
         while (!acknowledged.isEmpty() && isDecided(acknowledged.getFirst().batch)) {
@@ -214,10 +214,10 @@ final class SubmittedEdits implements ReturnClaims {
 
     private boolean isDecided(int batch) {
         Submissions submissions = container.submissions;
-        PendingBatch oldest = submissions.pending.batches.peekFirst();
+        PendingBatch oldest = container.pending.batches.peekFirst();
         // The count also has the operations that a new container is sending.
-        return submissions.count() == 0 || submissions.count() == submissions.pending.count()
-                && submissions.pending.cancelled.isEmpty() && oldest != null && oldest.number > batch;
+        return submissions.count() == 0 || submissions.count() == container.pending.count()
+                && container.pending.cancelled.isEmpty() && oldest != null && oldest.number > batch;
     }
 
     private void fail(Call call, Failure failure) {
