@@ -105,7 +105,7 @@ final class StructureRights {
 
     private void search(String part, Channel channel) {
         Set<String> paths = new HashSet<>();
-        for (Channel found : container.deletions
+        for (Channel found : container.handles
                 .behindHandles(new Handle(channel.path()).toJson())) {
             paths.add(found.path());
         }
