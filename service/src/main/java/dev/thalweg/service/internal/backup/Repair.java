@@ -54,9 +54,9 @@ public final class Repair {
         if (latest == null) {
             return null;
         }
-        Replay replay;
+        FaultSearch search;
         try {
-            replay = load(latest);
+            search = load(latest);
         } catch (ProtocolException e) {
             // Other programs store other formats, and Levee's first summary is empty.
             return !damagedObjects.isEmpty() || isContainer(latest) || lastGood(latest) != null
@@ -64,7 +64,7 @@ public final class Repair {
                     : null;
         }
         try {
-            Replay.Fault fault = replay.run(Set.of());
+            FaultSearch.Fault fault = search.run(Set.of());
             return fault == null ? null : describe(fault);
         } catch (ProtocolException e) {
             return e.getMessage();
@@ -118,16 +118,16 @@ public final class Repair {
         if (good == null) {
             throw new ProtocolException("none of its summaries can be loaded");
         }
-        Map<Replay.Position, Replay.Fault> omitted = new LinkedHashMap<>();
+        Map<FaultSearch.Position, FaultSearch.Fault> omitted = new LinkedHashMap<>();
         while (true) {
             // An operation that fails may have changed its structure halfway, so the replay starts again.
-            Replay replay = load(good);
-            Replay.Fault fault = replay.run(omitted.keySet());
+            FaultSearch search = load(good);
+            FaultSearch.Fault fault = search.run(omitted.keySet());
             if (fault == null) {
-                write(replay, good);
+                write(search, good);
                 omitted.values().forEach(each -> report.say("Left out of " + document + ": " + describe(each)));
-                return "Repaired " + document + " from its summary at operation " + replay.start()
-                        + ", up to operation " + replay.end();
+                return "Repaired " + document + " from its summary at operation " + search.start()
+                        + ", up to operation " + search.end();
             }
             if (omitted.put(fault.position(), fault) != null) {
                 throw new ProtocolException(describe(fault));
@@ -135,13 +135,13 @@ public final class Repair {
         }
     }
 
-    private void write(Replay replay, String parent) throws StoreException, ProtocolException {
+    private void write(FaultSearch search, String parent) throws StoreException, ProtocolException {
         StagedObjects objects = new StagedObjects(store, document);
         GitCommit commit;
         try {
-            commit = new GitCommit(new SummaryStore(objects).write(replay.summarize(), parent), List.of(parent),
+            commit = new GitCommit(new SummaryStore(objects).write(search.summarize(), parent), List.of(parent),
                     "Thalweg", "thalweg@localhost", Math.floor(System.currentTimeMillis() / 1000.0),
-                    HistoryLimits.REPAIR + replay.end() + "\n");
+                    HistoryLimits.REPAIR + search.end() + "\n");
         } catch (StagedObjects.ReadFailure e) {
             throw new StoreException("cannot read the summary " + parent + " of " + document, e);
         }
@@ -233,8 +233,8 @@ public final class Repair {
         return null;
     }
 
-    private Replay load(String commit) throws StoreException, ProtocolException {
-        return new Replay(store, document, commit, damagedObjects);
+    private FaultSearch load(String commit) throws StoreException, ProtocolException {
+        return new FaultSearch(store, document, commit, damagedObjects);
     }
 
     private boolean isContainer(String id) throws StoreException {
@@ -243,7 +243,7 @@ public final class Repair {
                 && tree.entry(".metadata") != null;
     }
 
-    private static String describe(Replay.Fault fault) {
+    private static String describe(FaultSearch.Fault fault) {
         return "the operation " + fault.position().sequenceNumber() + " is invalid: " + fault.reason();
     }
 }

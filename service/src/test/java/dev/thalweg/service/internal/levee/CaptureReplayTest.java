@@ -26,7 +26,7 @@ class CaptureReplayTest {
     }
 
     private static void replay(int missed, String... captures) throws Exception {
-        try (Replay replay = new Replay(service, session)) {
+        try (RecordedSession replay = new RecordedSession(service, session)) {
             for (String capture : captures) {
                 replay.run(Capture.read(capture), missed);
             }

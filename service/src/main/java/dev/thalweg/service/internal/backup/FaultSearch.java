@@ -28,7 +28,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Loads a summary and applies the later operations as clients do, until one of them damages the document. */
-final class Replay {
+final class FaultSearch {
     /** The index that stands for all operations of a message. */
     private static final int ALL = -1;
 
@@ -54,7 +54,7 @@ final class Replay {
      * @param damaged the ids of the objects that do not match their checksums
      * @throws ProtocolException if it is damaged
      */
-    Replay(DocumentStore store, DocumentKey document, String commit, Set<String> damaged)
+    FaultSearch(DocumentStore store, DocumentKey document, String commit, Set<String> damaged)
             throws StoreException, ProtocolException {
         this.store = store;
         this.document = document;

@@ -27,7 +27,7 @@ import java.util.Map;
  * server with which the clients work. Where it rejected something on purpose, the replay sends something that the
  * service rejects for the same reason.
  */
-final class Replay implements AutoCloseable {
+final class RecordedSession implements AutoCloseable {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     /* More messages at once than the service permits. */
     private static final int BURST = 20_001;
@@ -44,7 +44,7 @@ final class Replay implements AutoCloseable {
     private int lost;
 
     /** @param session token of the user who logs in in some captures */
-    Replay(LeveeService service, String session) {
+    RecordedSession(LeveeService service, String session) {
         this.service = service;
         names.put("<session token of alice>", session);
     }
