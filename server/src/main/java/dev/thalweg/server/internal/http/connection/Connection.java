@@ -52,7 +52,7 @@ public final class Connection {
     private long deadline;
     private @Nullable Subscription timer;
     private long timerEnd;
-    private @Nullable Runnable late;
+    private @Nullable Runnable onTimeout;
     private long sent;
 
     Connection(Connections all, Loop loop, Channel channel, ResourceLimits limits) {
@@ -97,7 +97,7 @@ public final class Connection {
 
     /** Cancels the deadline. */
     public void expectNothing() {
-        late = null;
+        onTimeout = null;
     }
 
     /** Sets the deadline for the next request. */
@@ -133,7 +133,7 @@ public final class Connection {
 
     private void expect(Limit limit, Runnable then) {
         deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limits.get(limit));
-        late = then;
+        onTimeout = then;
         arm();
     }
 
@@ -150,20 +150,20 @@ public final class Connection {
             current.cancel();
         }
         timerEnd = deadline;
-        // Slightly late, because an early timer would have to be set again.
+        // Slightly after the deadline, because an early timer would have to be set again.
         timer = loop.after(TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()) + 1, this::tick);
     }
 
     private void tick() {
         timer = null;
-        Runnable then = late;
+        Runnable then = onTimeout;
         if (then == null || !channel.isOpen()) {
             return;
         }
         if (deadline - System.nanoTime() > 0) {
             arm();
         } else {
-            late = null;
+            onTimeout = null;
             then.run();
         }
     }

@@ -206,16 +206,16 @@ public final class BodyReader {
 
     private void expectMore() {
         long millis = budgets.limits().get(Limit.BODY_IDLE_TIME);
-        Runnable late = () -> reject(RestResponse.error(408, "No further part of the body arrived within " + millis
+        Runnable onTimeout = () -> reject(RestResponse.error(408, "No further part of the body arrived within " + millis
                 + " ms"));
         if (request.version() == HttpVersion.HTTP_2) {
             // Other requests on the same connection must not extend the time.
             if (patience != null) {
                 patience.cancel();
             }
-            patience = exchange.connection().loop().after(millis, late);
+            patience = exchange.connection().loop().after(millis, onTimeout);
         } else {
-            exchange.connection().expectBody(late);
+            exchange.connection().expectBody(onTimeout);
         }
     }
 

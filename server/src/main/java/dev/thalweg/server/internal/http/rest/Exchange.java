@@ -86,14 +86,14 @@ public final class Exchange {
      * @param release releases it
      */
     public void hold(Runnable release) {
-        boolean late;
+        boolean ended;
         synchronized (releases) {
-            late = over;
-            if (!late) {
+            ended = over;
+            if (!ended) {
                 releases.add(release);
             }
         }
-        if (late) {
+        if (ended) {
             release.run();
         }
     }
@@ -163,12 +163,12 @@ public final class Exchange {
     /**
      * Reserves memory until the response has been sent, as soon as there is enough.
      *
-     * @param late called if that takes too long
+     * @param onTimeout called if that takes too long
      */
-    public void reserve(long bytes, Runnable then, Runnable late) {
+    public void reserve(long bytes, Runnable then, Runnable onTimeout) {
         String owner = tenant;
         if (owner == null) {
-            (take(bytes) ? then : late).run();
+            (take(bytes) ? then : onTimeout).run();
             return;
         }
         if (expectsBucket) {
@@ -177,8 +177,8 @@ public final class Exchange {
             await(budgets.bucketMemory(), owner, part, () -> {
                 ofBucket.addAndGet(part);
                 hold(() -> keepReserved(0));
-                reserve(bytes, then, late);
-            }, late);
+                reserve(bytes, then, onTimeout);
+            }, onTimeout);
             return;
         }
         await(budgets.memory(), owner, bytes, () -> {
@@ -186,14 +186,14 @@ public final class Exchange {
             reserved.addAndGet(bytes);
             hold(() -> keepReserved(0));
             then.run();
-        }, late);
+        }, onTimeout);
     }
 
-    private void await(Quota quota, String owner, long bytes, Runnable granted, Runnable late) {
+    private void await(Quota quota, String owner, long bytes, Runnable granted, Runnable onTimeout) {
         Quota.Withdrawal withdrawal = quota.await(owner, bytes, granted);
         hold(connection.loop().after(budgets.limits().get(Limit.MEMORY_WAIT_TIME), () -> {
             if (withdrawal.withdraw()) {
-                late.run();
+                onTimeout.run();
             }
         })::cancel);
     }
