@@ -6,33 +6,32 @@ import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.container.internal.replica.ReplicaBatch;
 import dev.thalweg.container.internal.replica.ReplicaSource;
+import dev.thalweg.container.internal.replica.ReplicaTooLarge;
 import dev.thalweg.container.internal.replica.SubstituteSummary;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.DocumentMessage;
-import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejections;
+import dev.thalweg.rules.internal.BatchAdmission;
 import dev.thalweg.rules.internal.LastPlaces;
-import dev.thalweg.rules.internal.PartLimits;
-import dev.thalweg.rules.internal.SuggestionDecisions;
 import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.sequencing.internal.Ticket;
+import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.internal.SummaryStore;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on batches as the real service does: on those of links that have scopes, and on all in documents with rules.
- * The others are sequenced unchecked, as by Fluid's services.
+ * Decides on batches with the checks of the real service: on those of links that have scopes, and on all in documents with
+ * rules. The others are sequenced unchecked, as by Fluid's services.
  */
 final class LoopbackAdmission implements LoopbackChecks.Batches {
     private final ChannelTypes types = ChannelTypes.of(DataTypes.all().toArray(new ChannelType<?>[0]));
@@ -57,14 +56,25 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
             connection.refused = false;
             connection.resumeAt = 0;
         }
-        List<DocumentMessage> batch = connection.refused ? null : connection.held.add(message);
+        if (connection.refused) {
+            return List.of();
+        }
+        long before = connection.held.characters();
+        List<DocumentMessage> batch = connection.held.add(message);
+        long size = before + BatchAssembler.characters(message);
+        long limit = connection.link.service.maxBatch;
+        if ((before > 0 || batch == null) && size > limit) {
+            connection.refused = true;
+            connection.held = null;
+            return List.of(new Ticket.Refused(
+                    Objects.requireNonNull(Decision.tooLong(size, limit).nack(message.clientSequenceNumber()))));
+        }
         if (batch == null) {
             return List.of();
         }
         Runnable takeBack = document.sequencer().savepoint(String.valueOf(connection.clientId()));
         List<Ticket> tickets = new ArrayList<>();
         List<SequencedMessage> messages = new ArrayList<>();
-        boolean checked = false;
         for (DocumentMessage each : batch) {
             Ticket ticket = document.decide(connection, each);
             if (ticket instanceof Ticket.Refused) {
@@ -74,12 +84,10 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
             tickets.add(ticket);
             if (ticket instanceof Ticket.Sequenced sequenced) {
                 messages.add(sequenced.message());
-                checked |= each.type() != MessageType.NOOP && each.type() != MessageType.SUMMARIZE;
             }
         }
-        Nack nack = !checked ? null
-                : check(document, messages, LoopbackService.require(connection.client()), rules)
-                        .nack(message.clientSequenceNumber());
+        Nack nack = !BatchAdmission.isNeeded(messages) ? null
+                : new Checks(document, connection, messages, rules).run().nack(message.clientSequenceNumber());
         if (nack == null) {
             return Collections.unmodifiableList(tickets);
         }
@@ -108,52 +116,92 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
         }
     }
 
-    private Decision check(LoopbackDocument document, List<SequencedMessage> messages, Client client,
-            @Nullable LoopbackChecks rules) {
-        ReplicaBatch batch = null;
-        Decision decision;
-        try {
-            batch = replica(document, rules != null).prepare(messages);
-            // All clients of this service are of its release.
-            batch.checkLateEdits(false);
-            decision = batch.missesCopy() ? Decision.outdated() : Decision.of(batch.problem());
-            if (decision instanceof Decision.Accept) {
-                if (rules != null) {
-                    rules.prepare(document.documentId, batch);
-                }
-                SuggestionDecisions suggestions = SuggestionDecisions.watch(batch);
-                decision = PartLimits.check(client, messages, batch, null);
-                if (decision instanceof Decision.Accept && rules != null) {
-                    decision = rules.check(document.documentId, batch, client);
-                }
-                decision = decision.conclude(batch);
-                decision = suggestions == null ? decision : suggestions.conclude(decision);
-            }
-        } catch (ProtocolException e) {
-            Decision unreadable = Decision.unreadable(e.getMessage());
-            decision = rules != null ? unreadable : PartLimits.check(client, messages, null, unreadable);
-        } catch (RuntimeException | Error e) {
-            failures.accept(document.documentId, e);
-            decision = Decision.failed(batch, Reasons.checkFailed());
-        }
-        if (!(decision instanceof Decision.Accept) && (batch == null || batch.applied())) {
-            replicas.remove(document.documentId);
-        }
-        return decision;
-    }
+    /** The checks of one batch. */
+    private final class Checks extends BatchAdmission {
+        private final LoopbackDocument document;
+        private final LoopbackConnection connection;
+        /* Null if the document has none. */
+        private final @Nullable LoopbackChecks rules;
+        private String whyUnreadable = "";
 
-    private ContainerReplica replica(LoopbackDocument document, boolean ruled) throws ProtocolException {
-        String id = document.documentId;
-        ContainerReplica replica = replicas.get(id);
-        if (replica == null) {
-            replica = new ContainerReplica(types, new ReplicaSource(id, document.latestSummary(), Long.MAX_VALUE,
-                    sessionUsers.computeIfAbsent(id, absent -> new HashMap<>()))
-                    .whenLoaded(loaded -> LastPlaces.follow(loaded, ruled)));
+        Checks(LoopbackDocument document, LoopbackConnection connection, List<SequencedMessage> messages,
+                @Nullable LoopbackChecks rules) {
+            super(LoopbackService.require(connection.client()), connection.declared(), messages);
+            this.document = document;
+            this.connection = connection;
+            this.rules = rules;
+        }
+
+        Decision run() {
+            Decision decision;
+            try {
+                decision = decide(bytes -> {});
+            } catch (Exception | Error e) {
+                decision = failed();
+                if (!hasProblem()) {
+                    failures.accept(document.documentId, e);
+                }
+            }
+            if (applied() && !(decision instanceof Decision.Accept)) {
+                replicas.remove(document.documentId);
+            }
+            return decision;
+        }
+
+        @Override
+        protected @Nullable ContainerReplica replica(boolean limited) {
+            String id = document.documentId;
+            // A replica that throws while it catches up is not used again.
+            ContainerReplica replica = replicas.remove(id);
+            try {
+                if (replica == null) {
+                    replica = new ContainerReplica(types, new ReplicaSource(id, document.latestSummary(),
+                            connection.link.service.maxBytes, Long.MAX_VALUE,
+                            sessionUsers.computeIfAbsent(id, absent -> new HashMap<>()))
+                            .whenLoaded(loaded -> LastPlaces.follow(loaded, hasRules())));
+                }
+                while (replica.sequenceNumber() < document.log().size()) {
+                    replica.apply(document.log().get(replica.sequenceNumber()));
+                }
+            } catch (ProtocolException | ReplicaTooLarge e) {
+                whyUnreadable = String.valueOf(e.getMessage());
+                return null;
+            }
             replicas.put(id, replica);
+            return replica;
         }
-        while (replica.sequenceNumber() < document.log().size()) {
-            replica.apply(document.log().get(replica.sequenceNumber()));
+
+        @Override
+        protected String whyUnreadable() {
+            return whyUnreadable;
         }
-        return replica;
+
+        @Override
+        protected boolean hasBlob(String id) {
+            return document.store.objects().get(id) instanceof GitBlob;
+        }
+
+        @Override
+        protected boolean hasRules() {
+            return rules != null;
+        }
+
+        @Override
+        protected void prepareRules() {
+            ReplicaBatch batch = edit();
+            if (rules != null && batch != null) {
+                rules.prepare(document.documentId, batch);
+            }
+        }
+
+        @Override
+        protected Decision checkRules() {
+            ReplicaBatch batch = edit();
+            Decision unreadable = unreadable();
+            if (rules == null || batch == null) {
+                return rules == null || unreadable == null ? Decision.ACCEPT : unreadable;
+            }
+            return rules.check(document.documentId, batch, LoopbackService.require(connection.client()));
+        }
     }
 }

@@ -25,7 +25,7 @@ interface LoopbackChecks {
 
     /** Returns why a document is not created, or null. */
     @Nullable
-    Failure checkNew(String documentId, SummaryNode.Tree summary, JsonObject user, List<String> scopes);
+    Failure checkNew(String documentId, SummaryNode.Tree summary, long maxBytes, JsonObject user, List<String> scopes);
 
     /**
      * Returns the proposal that is judged for a client's: the same one, or the service's if the document has rules.

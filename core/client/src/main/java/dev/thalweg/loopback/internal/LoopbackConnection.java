@@ -122,6 +122,11 @@ final class LoopbackConnection implements DeltaConnection {
         return open;
     }
 
+    /** Returns the scopes that the client has stated, which tell what it can do with a deferred edit. */
+    List<String> declared() {
+        return request.client().scopes();
+    }
+
     @Nullable
     String clientId() {
         return clientId;

@@ -42,7 +42,8 @@ final class LoopbackDocument {
     private final LoopbackService service;
     final String documentId;
     final LoopbackHistory history;
-    private final SummaryStore store;
+    /** Its summaries and attachments. As in the real service, no other document can use them. */
+    final SummaryStore store;
     private final Map<String, LoopbackConnection> connections = new LinkedHashMap<>();
     private final List<SequencedMessage> log = new ArrayList<>();
     final List<SummaryVersion> versions = new ArrayList<>();

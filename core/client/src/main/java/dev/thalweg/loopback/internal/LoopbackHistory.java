@@ -172,7 +172,7 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
 
     @Override
     public GitCommit commit(String id) throws ProtocolException {
-        return service.store.commit(id);
+        return document.store.commit(id);
     }
 
     @Override
@@ -182,6 +182,6 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
 
     @Override
     public StoredSummary summary(String commit) throws ProtocolException {
-        return new StoredSummary(commit, service.store.readWithoutAttachments(service.store.commit(commit).tree()));
+        return new StoredSummary(commit, document.store.readWithoutAttachments(document.store.commit(commit).tree()));
     }
 }

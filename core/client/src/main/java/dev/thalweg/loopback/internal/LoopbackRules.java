@@ -45,7 +45,7 @@ final class LoopbackRules implements LoopbackChecks {
     }
 
     @Override
-    public @Nullable Failure checkNew(String documentId, SummaryNode.Tree summary, JsonObject user,
+    public @Nullable Failure checkNew(String documentId, SummaryNode.Tree summary, long maxBytes, JsonObject user,
             List<String> scopes) {
         try {
             Rules own = rules.of(documentId);
@@ -55,7 +55,7 @@ final class LoopbackRules implements LoopbackChecks {
             SummaryStore store = new SummaryStore(new MemoryObjectStore());
             String commit = Scribe.create(store, documentId, summary, ProtocolState.initial(), 0).latest();
             Reason reason = own.checkNew(types, new ReplicaSource(documentId,
-                    new StoredSummary(commit, store.read(store.commit(commit).tree())), Long.MAX_VALUE,
+                    new StoredSummary(commit, store.read(store.commit(commit).tree())), maxBytes,
                     new HashMap<>()), new EditAuthor(user, scopes));
             return reason == null ? null : Failure.permanent(Rules.REJECTED_DOCUMENT, reason);
         } catch (ProtocolException e) {

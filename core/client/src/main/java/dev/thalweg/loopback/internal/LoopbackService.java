@@ -40,7 +40,9 @@ public final class LoopbackService implements ServiceFactory {
     final Timers timers;
     final Ids ids;
     final LoopbackOptions options;
-    final SummaryStore store = new SummaryStore(new MemoryObjectStore());
+    /* The limits of a real service with the default settings and 1 GiB of heap. */
+    long maxBytes = 384L << 20;
+    long maxBatch = 64L << 20;
     /** Null without rules, so that programs for browsers do not contain their code. */
     @Nullable
     LoopbackChecks rules;
@@ -106,6 +108,17 @@ public final class LoopbackService implements ServiceFactory {
 
     private void checkBatches() {
         batches = batches == null ? new LoopbackAdmission(this::checkFailed) : batches;
+    }
+
+    /**
+     * Changes the limits of checked edits, so that a test need not fill the heap. Call it before the first edit.
+     *
+     * @param bytes           the estimated memory of a document, and of one batch
+     * @param batchCharacters the size of a batch of several messages or chunks
+     */
+    public void limit(long bytes, long batchCharacters) {
+        maxBytes = bytes;
+        maxBatch = batchCharacters;
     }
 
     /** Sets who receives the document's id and the exception when a rule throws. Clients do not learn its text. */
@@ -317,12 +330,13 @@ public final class LoopbackService implements ServiceFactory {
             outcome.failed(Failure.permanent(409, "document " + documentId + " already exists"));
             return;
         }
-        Failure rejection = rules == null ? null : rules.checkNew(documentId, summary, user, scopes);
+        Failure rejection = rules == null ? null : rules.checkNew(documentId, summary, maxBytes, user, scopes);
         if (rejection != null) {
             outcome.failed(rejection);
             return;
         }
         try {
+            SummaryStore store = new SummaryStore(new MemoryObjectStore());
             Scribe scribe = Scribe.create(store, documentId, summary, ProtocolState.initial(), timers.now(),
                     Authors.creator(user));
             documents.put(documentId, new LoopbackDocument(this, documentId, store, scribe));

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Rejects the batches of a token that is limited to parts, unless they are known to change only these parts. Where it may
  * only suggest, they must be suggestions of its user.
  */
-public final class PartLimits {
+final class PartLimits {
     /* Edits of structures, and what they refer to. The other operations concern the whole document. */
     private static final Set<String> OPERATIONS = Set.of("component", "attach", "blobAttach", "idAllocation");
 
@@ -37,7 +37,7 @@ public final class PartLimits {
      * @param edit       null if it has no operations or cannot be read
      * @param unreadable the decision if it cannot be read, otherwise null
      */
-    public static Decision check(Client author, List<SequencedMessage> messages, @Nullable ReplicaBatch edit,
+    static Decision check(Client author, List<SequencedMessage> messages, @Nullable ReplicaBatch edit,
             @Nullable Decision unreadable) {
         List<String> scopes = author.scopes();
         if (Scopes.contain(scopes, Scopes.WRITE)) {

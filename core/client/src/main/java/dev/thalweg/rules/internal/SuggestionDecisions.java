@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Otherwise, if one user accepts a replacement while another declines it, the old and the new words would both be removed.
  * It also rejects a suggested format that would replace one which another user has suggested concurrently.
  */
-public final class SuggestionDecisions {
+final class SuggestionDecisions {
     /** Characters that a decision names. */
     private record Named(JsonObject attributes, int length) {}
 
@@ -43,7 +43,7 @@ public final class SuggestionDecisions {
     private SuggestionDecisions() {}
 
     /** Starts to watch a batch that has not been applied, or returns null if it decides on no suggestion. */
-    public static @Nullable SuggestionDecisions watch(ReplicaBatch batch) {
+    static @Nullable SuggestionDecisions watch(ReplicaBatch batch) {
         SuggestionDecisions decisions = null;
         for (ReplicaOperation operation : batch.operations()) {
             Sequence string = needsCheck(operation.edit(), batch) ? EditedStrings.of(batch.replica(), operation) : null;
@@ -161,7 +161,7 @@ public final class SuggestionDecisions {
      *
      * @param others that of the other checks, after {@link Decision#conclude}
      */
-    public Decision conclude(Decision others) {
+    Decision conclude(Decision others) {
         strings.forEach(string -> string.inspector = null);
         named.forEach((decided, characters) -> outdated |= hasChanged(decided, characters));
         // This reason also explains why another check has rejected the batch.

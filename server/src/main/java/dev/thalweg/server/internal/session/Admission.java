@@ -1,21 +1,12 @@
 package dev.thalweg.server.internal.session;
 
-import dev.thalweg.container.internal.format.Rebasing;
 import dev.thalweg.container.internal.replica.ContainerReplica;
-import dev.thalweg.container.internal.replica.ContainerSize;
 import dev.thalweg.container.internal.replica.Decision;
-import dev.thalweg.container.internal.replica.ReplicaBatch;
-import dev.thalweg.container.internal.replica.ReplicaOperation;
-import dev.thalweg.container.internal.replica.ReplicaTooLarge;
-import dev.thalweg.json.JsonString;
-import dev.thalweg.protocol.Client;
-import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
-import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.Reasons;
-import dev.thalweg.rules.internal.SuggestionDecisions;
+import dev.thalweg.rules.internal.BatchAdmission;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.internal.session.BatchCheck.Submission;
@@ -31,16 +22,15 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a complete batch is stored: it asks the checks, and applies the batch to the replica. Used in the rounds
- * of one document's {@link Ordering}, except for {@link #giveUp}.
+ * Decides whether a complete batch is stored: it adds limits of time and a quota to the {@link BatchAdmission}. Used in the
+ * rounds of one document's {@link Ordering}, except for {@link #giveUp}.
  */
 /*
- * Checks contain application code, which cannot be stopped. When one is late, its thread loses the round: another thread
- * continues without the replica, and the late one touches nothing when it returns.
+ * Checks contain application code, which cannot be stopped. When one takes too long, its thread loses the round: another
+ * thread continues without the replica, and the first one touches nothing when it returns.
  *
  * docs/reference/service.md lists the batches that are rejected, deferred or stored unchecked.
  */
@@ -58,14 +48,14 @@ final class Admission {
     record Call(Thread thread, String user, long start, long allowedNanos) {}
 
     /** A call that was given up, and where it was then. */
-    record Late(Call call, TimeoutException where) {}
+    record Timeout(Call call, TimeoutException where) {}
 
     /** The decision on a batch for which the {@link BatchMemory} has no room now. */
     static final Decision NO_MEMORY = new Decision.Defer(Reasons.tooManyLargeEdits(), 1);
 
     private static final int RETRY_SECONDS = 1;
-    /* The number of threads that the late checks of one user can occupy. */
-    private static final int MAX_LATE = 2;
+    /* The number of threads that the checks of one user can occupy after their timeout. */
+    private static final int MAX_TIMED_OUT = 2;
     /* Checks get their time once more for this many operations or characters, because they apply the batch. */
     private static final int LARGE_OPERATIONS = 10_000;
     private static final int LARGE_CHARACTERS = 500_000;
@@ -77,7 +67,7 @@ final class Admission {
     private final RefusalBudget budget;
     private final EditQuota quota;
     /* These two are guarded by this object. */
-    private final Map<String, Integer> late = new HashMap<>();
+    private final Map<String, Integer> timedOut = new HashMap<>();
     private @Nullable Call running;
 
     Admission(SessionContext context, DocumentKey key, DocumentReplica replica) {
@@ -103,36 +93,10 @@ final class Admission {
         if (blocked != null) {
             return blocked;
         }
-        ReplicaBatch edit = null;
-        Decision unreadable = null;
+        Checks checks = new Checks(member, user, claims, messages, unwritten);
         Decision decision;
         try {
-            if (messages.getFirst().type() != MessageType.SUMMARIZE || messages.size() > 1) {
-                if (limited(member.client())) {
-                    replica.require();
-                }
-                ContainerReplica state = replica.get(unwritten);
-                try {
-                    edit = state == null ? null : state.prepare(messages, memory::require);
-                    unreadable = state == null ? Decision.unreadable(String.valueOf(replica.unreadable())) : null;
-                } catch (ReplicaTooLarge e) {
-                    unreadable = Decision.tooLarge(e);
-                }
-            }
-            if (edit != null && member.returnsLateEdits()) {
-                edit.checkLateEdits(!member.declared().contains(Rebasing.SECOND_RULES));
-            }
-            if (edit != null && member.rebases() && edit.missesCopy()) {
-                decision = Decision.outdated();
-            } else if (edit != null && lacksBytes(edit)) {
-                decision = member.rebases() ? new Decision.Defer(Reasons.missingBytes(), RETRY_SECONDS)
-                        : new Decision.Reject(Reasons.missingBytes());
-            } else {
-                Submission submission = new Submission(key, member.clientId(), member.client(), member.declared(),
-                        claims, messages, edit, unreadable);
-                decision = writeThrough(submission, user,
-                        quota.decide(edit, messages, unwritten, () -> judge(submission, user)));
-            }
+            decision = checks.decide(memory::require);
         } catch (GivenUp e) {
             throw e;
         } catch (BatchMemory.Exhausted e) {
@@ -144,15 +108,15 @@ final class Admission {
             if (e instanceof VirtualMachineError fatal && !(e instanceof StackOverflowError)) {
                 throw fatal;
             }
-            decision = Decision.failed(edit, Reasons.checkFailed());
-            if (edit == null || Decision.of(edit.problem()) instanceof Decision.Accept) {
+            decision = checks.failed();
+            if (!checks.hasProblem()) {
                 context.monitor().failed(key, "cannot check an edit of " + key + "; its author will try again", e);
             }
         }
-        if (!(decision instanceof Decision.Accept) && edit != null && edit.applied()) {
+        if (!(decision instanceof Decision.Accept) && checks.applied()) {
             replica.refused();
             charge(user, replica.loadNanos());
-        } else if (decision instanceof Decision.Accept && unreadable != null) {
+        } else if (decision instanceof Decision.Accept && checks.unreadable() != null) {
             // It would follow the messages one by one, however much memory all of them need.
             replica.discard();
         }
@@ -191,91 +155,29 @@ final class Admission {
         return wait == 0 ? 0 : (TimeUnit.NANOSECONDS.toMillis(wait) + 2) / 1000.0;
     }
 
-    /** Takes the round from a check that is late, and returns that call, or else null. Called on any thread. */
-    synchronized @Nullable Late giveUp() {
+    /** Takes the round from a check that has used up its time, and returns that call, or else null. Called on any thread. */
+    synchronized @Nullable Timeout giveUp() {
         Call call = running;
         if (call == null || System.nanoTime() - call.start() < call.allowedNanos()) {
             return null;
         }
         running = null;
-        late.merge(call.user(), 1, Integer::sum);
+        timedOut.merge(call.user(), 1, Integer::sum);
         TimeoutException where = new TimeoutException(
                 "the check took more than " + TimeUnit.NANOSECONDS.toMillis(call.allowedNanos()) + " ms");
         where.setStackTrace(call.thread().getStackTrace());
         // While this object is locked, the thread cannot have gone on to other work.
         call.thread().interrupt();
-        return new Late(call, where);
+        return new Timeout(call, where);
     }
 
     /** Decides on the batch of a call that was given up. Called by the thread that continues the round. */
-    Decision givenUp(Late given) {
+    Decision givenUp(Timeout given) {
         context.monitor().failed(key, "a check of an edit of " + key + " is too slow; its author will try again",
                 given.where());
         replica.refused();
         budget.charge(given.call().user(), replica.loadNanos(), given.call().allowedNanos());
         return new Decision.Defer(Reasons.checkTimedOut(checkMillis), RETRY_SECONDS);
-    }
-
-    private Decision judge(Submission submission, String user) throws Exception {
-        ReplicaBatch edit = submission.edit();
-        if (edit == null) {
-            return ask(submission, user);
-        }
-        Decision known = Decision.of(edit.problem());
-        if (!(known instanceof Decision.Accept)) {
-            return known;
-        }
-        // Other edits are stored unchecked when the document has become too large for a replica.
-        ContainerSize size = edit.replica().size();
-        Supplier<Decision> growth = size.mayExceed(edit)
-                && (limited(submission.client()) || context.replicas().summaries().reserved(key)) ? size.before(edit)
-                        : null;
-        SuggestionDecisions suggestions = SuggestionDecisions.watch(edit);
-        Decision decision = ask(submission, user).conclude(edit);
-        decision = suggestions == null ? decision : suggestions.conclude(decision);
-        return growth != null && decision instanceof Decision.Accept ? growth.get() : decision;
-    }
-
-    /* No summary could be written with such an attachment. An erasure deletes an upload if an unused one has the same bytes. */
-    private boolean lacksBytes(ReplicaBatch edit) throws StoreException {
-        for (ReplicaOperation operation : edit.operations()) {
-            if (operation.type().equals("blobAttach") && operation.metadata().get("blobId") instanceof JsonString id) {
-                ObjectInfo stored = GitObject.isId(id.value()) ? context.replicas().store().objectInfo(key, id.value())
-                        : null;
-                if (stored == null || !stored.kind().equals("blob")) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    private static boolean limited(Client client) {
-        return !Scopes.contain(client.scopes(), Scopes.WRITE);
-    }
-
-    private Decision writeThrough(Submission submission, String user, Decision checked) throws Exception {
-        WriteThrough step = context.replicas().writeThroughOf(key);
-        return step != null && submission.edit() != null && checked instanceof Decision.Accept
-                ? timed(submission, user, () -> step.check(submission)) : checked;
-    }
-
-    private Decision ask(Submission submission, String user) throws Exception {
-        return timed(submission, user, () -> {
-            WriteThrough step = context.replicas().writeThroughOf(key);
-            Decision admitted = step == null || submission.edit() == null ? Decision.ACCEPT : step.admit(submission);
-            if (!(admitted instanceof Decision.Accept)) {
-                return admitted;
-            }
-            context.replicas().checks().forEach(check -> check.prepare(submission));
-            for (BatchCheck check : context.replicas().checks()) {
-                Decision decision = check.check(submission);
-                if (!(decision instanceof Decision.Accept)) {
-                    return decision;
-                }
-            }
-            return Decision.ACCEPT;
-        });
     }
 
     private Decision timed(Submission submission, String user, Callable<Decision> checks) throws Exception {
@@ -296,7 +198,7 @@ final class Admission {
         // Application code may have set the flag, too.
         Thread.interrupted();
         if (running != call) {
-            late.computeIfPresent(call.user(), (user, count) -> count == 1 ? null : count - 1);
+            timedOut.computeIfPresent(call.user(), (user, count) -> count == 1 ? null : count - 1);
             throw new GivenUp();
         }
         running = null;
@@ -313,7 +215,7 @@ final class Admission {
 
     private @Nullable Decision blocked(String user) {
         synchronized (this) {
-            if (!late.isEmpty() && late.getOrDefault(user, 0) >= MAX_LATE) {
+            if (!timedOut.isEmpty() && timedOut.getOrDefault(user, 0) >= MAX_TIMED_OUT) {
                 return new Decision.Defer(Reasons.earlierEditsUnchecked(), RETRY_SECONDS);
             }
         }
@@ -325,5 +227,93 @@ final class Admission {
 
     private void charge(String user, long reloadNanos) {
         budget.charge(user, reloadNanos, 0);
+    }
+
+    /** The checks of one batch. */
+    private final class Checks extends BatchAdmission {
+        private final Replicas replicas = context.replicas();
+        private final Member member;
+        private final String user;
+        private final TokenClaims claims;
+        private final List<SequencedMessage> messages;
+        private final List<LoggedMessage> unwritten;
+
+        Checks(Member member, String user, TokenClaims claims, List<SequencedMessage> messages,
+                List<LoggedMessage> unwritten) {
+            super(member.client(), member.declared(), messages);
+            this.member = member;
+            this.user = user;
+            this.claims = claims;
+            this.messages = messages;
+            this.unwritten = unwritten;
+        }
+
+        @Override
+        protected @Nullable ContainerReplica replica(boolean limited) throws StoreException {
+            if (limited) {
+                replica.require();
+            }
+            return replica.get(unwritten);
+        }
+
+        @Override
+        protected String whyUnreadable() {
+            return String.valueOf(replica.unreadable());
+        }
+
+        @Override
+        protected boolean hasBlob(String id) throws StoreException {
+            ObjectInfo stored = GitObject.isId(id) ? replicas.store().objectInfo(key, id) : null;
+            return stored != null && stored.kind().equals("blob");
+        }
+
+        @Override
+        protected boolean hasRules() {
+            return replicas.summaries().reserved(key);
+        }
+
+        @Override
+        protected Decision checkContent() throws Exception {
+            Decision checked = quota.decide(edit(), messages, unwritten, super::checkContent);
+            WriteThrough step = writeThrough();
+            Submission submission = submission();
+            return step != null && checked instanceof Decision.Accept
+                    ? timed(submission, user, () -> step.check(submission)) : checked;
+        }
+
+        @Override
+        protected Decision checkPermission() throws Exception {
+            Submission submission = submission();
+            return timed(submission, user, () -> {
+                WriteThrough step = writeThrough();
+                Decision admitted = step == null ? Decision.ACCEPT : step.admit(submission);
+                return admitted instanceof Decision.Accept ? super.checkPermission() : admitted;
+            });
+        }
+
+        @Override
+        protected void prepareRules() {
+            replicas.checks().forEach(check -> check.prepare(submission()));
+        }
+
+        @Override
+        protected Decision checkRules() throws Exception {
+            for (BatchCheck check : replicas.checks()) {
+                Decision decision = check.check(submission());
+                if (!(decision instanceof Decision.Accept)) {
+                    return decision;
+                }
+            }
+            return Decision.ACCEPT;
+        }
+
+        private @Nullable WriteThrough writeThrough() {
+            return edit() == null ? null : replicas.writeThroughOf(key);
+        }
+
+        private Submission submission() {
+            return new Submission(key, member.clientId(), member.client(), member.declared(), claims, messages, edit(),
+                    unreadable());
+        }
     }
 }

@@ -4,7 +4,6 @@ import dev.thalweg.container.internal.replica.BatchAssembler;
 import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.internal.Reasons;
-import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.server.Limit;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -59,8 +58,7 @@ final class IncompleteBatch {
         long size = before + BatchAssembler.characters(message);
         heardNanos = receivedNanos;
         if (size > limit) {
-            return new Result.Refused(new Decision.Reject(new Rejection(Reasons.batchTooLarge(size, limit), null,
-                    Rejection.TOO_LARGE)));
+            return new Result.Refused(Decision.tooLong(size, limit));
         }
         if (complete != null) {
             return new Result.Complete(complete);

@@ -11,6 +11,7 @@ import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.Rejections;
+import dev.thalweg.rules.internal.BatchAdmission;
 import dev.thalweg.sequencing.internal.Sequencer;
 import dev.thalweg.sequencing.internal.Ticket;
 import dev.thalweg.server.Limit;
@@ -158,7 +159,7 @@ final class Ordering {
     private final Sequencer sequencer;
     private final DocumentReplica replica;
     private final Admission admission;
-    private final LateChecks lateChecks;
+    private final CheckTimer checkTimer;
     private final DocumentLock lock;
     private final Map<String, Sender> senders = new HashMap<>();
     /* Oldest first. */
@@ -183,7 +184,7 @@ final class Ordering {
         this.results = results;
         replica = new DocumentReplica(context, key);
         admission = new Admission(context, key, replica);
-        lateChecks = new LateChecks(context, loop, admission);
+        checkTimer = new CheckTimer(context, loop, admission);
     }
 
     /** Adds a step. An exception in it ends the session. */
@@ -315,12 +316,12 @@ final class Ordering {
         Round round = new Round();
         context.replicas().threads().execute(() -> onThread(round, () -> work(round)));
         running = true;
-        lateChecks.watch();
+        checkTimer.watch();
     }
 
     private void finished(Round round, @Nullable StoreException failure, @Nullable Throwable crash) {
         running = false;
-        lateChecks.stop();
+        checkTimer.stop();
         if (whenClosed != null) {
             close(whenClosed);
         } else if (crash != null) {
@@ -377,7 +378,7 @@ final class Ordering {
 
     private void write(Round round) {
         OpBatch batch = round.batch;
-        lateChecks.decided();
+        checkTimer.decided();
         replica.end(batch.ref() != null);
         if (!round.writes()) {
             loop.execute(() -> finished(round, null, null));
@@ -525,11 +526,11 @@ final class Ordering {
                 }
             }
         }
-        if (messages.size() > 1 || !messages.isEmpty() && messages.getFirst().type() != MessageType.NOOP) {
+        if (BatchAdmission.isNeeded(messages)) {
             int number = messages.getLast().clientSequenceNumber();
-            lateChecks.deciding(late -> onThread(round, () -> {
+            checkTimer.deciding(timeout -> onThread(round, () -> {
                 undo.run();
-                refuse(round, sender, admission.givenUp(late), number);
+                refuse(round, sender, admission.givenUp(timeout), number);
             }));
             Decision obstacle = lock.obstacle(sender.member, messages.getFirst().referenceSequenceNumber());
             Decision decision = obstacle != null ? obstacle

@@ -9,7 +9,6 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.rules.internal.LastPlaces;
-import dev.thalweg.rules.internal.PartLimits;
 import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
@@ -33,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /** What the replicas of one service share: memory, threads, and the checks of batches. Thread-safe. */
 /*
  * Each document gets a thread when it has work, without a limit. With a fixed number, a few slow documents or rules
- * would delay all others. A document has one round at a time, and two late checks for each user. Only loads are
+ * would delay all others. A document has one round at a time, and two timed-out checks for each user. Only loads are
  * limited, because their memory is not known in advance.
  */
 public final class Replicas {
@@ -48,8 +47,7 @@ public final class Replicas {
     private final long memory;
     private final Loads loads;
     private final BatchMemory batchMemory;
-    private final List<BatchCheck> checks = new CopyOnWriteArrayList<>(List.of(batch -> PartLimits
-            .check(batch.client(), batch.messages(), batch.edit(), batch.unreadable())));
+    private final List<BatchCheck> checks = new CopyOnWriteArrayList<>();
     private volatile @Nullable WriteThrough writeThrough;
     private final SummaryControl summaries = new SummaryControl();
     private final CollectionControl collection;

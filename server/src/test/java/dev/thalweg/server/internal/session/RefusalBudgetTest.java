@@ -47,7 +47,7 @@ class RefusalBudgetTest {
     }
 
     @Test
-    void lateChecksAndTheMinimumCostCountOnlyForTheirUser() {
+    void timedOutChecksAndTheMinimumCostCountOnlyForTheirUser() {
         budget.charge("ada", 1000, 0);
         budget.charge("ben", 1000, SECONDS.toNanos(7));
         for (int i = 0; i < 700; i++) {

@@ -91,11 +91,9 @@ public sealed interface Decision {
         return new Defer("The document cannot be checked: " + reason, 30);
     }
 
-    /** Returns the decision for a batch whose check has thrown an exception. */
-    static Decision failed(@Nullable ReplicaBatch batch, Reason reason) {
-        // A check may have failed only because it has applied a batch that is malformed.
-        Decision own = of(batch == null ? null : batch.problem());
-        return own instanceof Accept ? new Defer(reason, 1) : own;
+    /** Returns the decision for a batch of several messages or chunks that has more characters than a limit. */
+    static Decision tooLong(long characters, long limit) {
+        return new Reject(new Rejection(Reasons.batchTooLarge(characters, limit), null, Rejection.TOO_LARGE));
     }
 
     /** Completes the decision of the checks: an accepted batch is applied, and a problem of the batch has priority. */

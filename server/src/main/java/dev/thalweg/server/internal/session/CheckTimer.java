@@ -7,28 +7,28 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets a second thread take over a round of {@link Ordering}, because a check can block its thread forever. */
 /*
- * A timer on the loop asks Admission whether a check is late. If it is, the loop starts another thread, which takes back
- * the sequence numbers of that batch, defers it, and writes the round. When the late check returns, Admission ends its
+ * A timer on the loop asks Admission whether a check has timed out. If it has, the loop starts another thread, which takes back
+ * the sequence numbers of that batch, defers it, and writes the round. When the slow check returns, Admission ends its
  * thread with GivenUp, before that has touched anything. Admission's monitor makes the first thread's writes visible to
  * the loop.
  */
-final class LateChecks {
+final class CheckTimer {
     private final SessionContext context;
     private final Loop loop;
     private final Admission admission;
-    // Written by rounds, and read on the loop when a check is late.
-    private @Nullable Consumer<Admission.Late> takeover;
+    // Written by rounds, and read on the loop when a check has timed out.
+    private @Nullable Consumer<Admission.Timeout> takeover;
     // Used on the loop.
     private @Nullable Subscription timer;
 
-    LateChecks(SessionContext context, Loop loop, Admission admission) {
+    CheckTimer(SessionContext context, Loop loop, Admission admission) {
         this.context = context;
         this.loop = loop;
         this.admission = admission;
     }
 
-    /** Called in a round before a check, with what finishes the round if that is late. */
-    void deciding(Consumer<Admission.Late> finish) {
+    /** Called in a round before a check, with what finishes the round if that times out. */
+    void deciding(Consumer<Admission.Timeout> finish) {
         takeover = finish;
     }
 
@@ -41,10 +41,10 @@ final class LateChecks {
     void watch() {
         timer = loop.after(Math.max(1, context.replicas().limits().getInt(Limit.CHECK_TIME) / 4), () -> {
             watch();
-            Admission.Late late = admission.giveUp();
-            Consumer<Admission.Late> finish = late == null ? null : takeover;
-            if (late != null && finish != null) {
-                context.replicas().threads().execute(() -> finish.accept(late));
+            Admission.Timeout timeout = admission.giveUp();
+            Consumer<Admission.Timeout> finish = timeout == null ? null : takeover;
+            if (timeout != null && finish != null) {
+                context.replicas().threads().execute(() -> finish.accept(timeout));
             }
         });
     }
