@@ -2,9 +2,9 @@ package dev.thalweg.server;
 
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.CompressingStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,9 +33,9 @@ final class LogCompression implements ServerMonitor, AutoCloseable {
     private volatile boolean stopped;
 
     /** Starts, unless the store cannot compress. */
-    LogCompression(DocumentStore store, ThreadFactory threads) {
-        thread = store instanceof CompressingStore compressing ? threads.newThread(() -> run(compressing.compressor()))
-                : null;
+    LogCompression(ServerStore store, ThreadFactory threads) {
+        CompressingStore.Compressor compressor = store.compressor();
+        thread = compressor == null ? null : threads.newThread(() -> run(compressor));
         if (thread != null) {
             thread.start();
         }

@@ -50,6 +50,7 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.PrivateFolder;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,7 +95,7 @@ public final class ThalwegServer implements AutoCloseable {
     private static final String STOPPING = "The server is stopping";
 
     private final ServerOptions options;
-    private final DocumentStore store;
+    private final ServerStore store;
     private final Committer committer;
     private final Replicas replicas;
     private final Documents owned;
@@ -118,7 +119,7 @@ public final class ThalwegServer implements AutoCloseable {
     private final List<QueuedJournal> ownJournals = new CopyOnWriteArrayList<>();
     private boolean closed;
 
-    private ThalwegServer(ServerSettings settings, DocumentStore store, Function<Executor, Journal> journals,
+    private ThalwegServer(ServerSettings settings, ServerStore store, Function<Executor, Journal> journals,
             LongSupplier clock) {
         this.options = settings.options();
         encrypted = settings.tls() != null;
@@ -278,7 +279,7 @@ public final class ThalwegServer implements AutoCloseable {
                     + "' would share documents, because names of documents may contain slashes. Rename one of them.",
                     null);
         }
-        ThalwegServer server = new ThalwegServer(settings, store, journals, System::currentTimeMillis);
+        ThalwegServer server = new ThalwegServer(settings, ServerStore.of(store), journals, System::currentTimeMillis);
         try {
             server.inJournal.read();
             prepare.accept(server);

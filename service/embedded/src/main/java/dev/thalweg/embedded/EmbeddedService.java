@@ -23,7 +23,6 @@ import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.AttachmentStore;
-import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.service.internal.retention.ServiceSummaries;
 import java.nio.charset.StandardCharsets;
@@ -249,11 +248,11 @@ public final class EmbeddedService implements AutoCloseable {
      * @throws IllegalStateException if the service has no {@linkplain Builder#attachments(AttachmentStore) bucket}
      */
     public StoredAttachments attachments() {
-        return new StoredAttachments((ManagedStore) server.replicas().store(), externalBlobs());
+        return new StoredAttachments(server.replicas().store().managed(), externalBlobs());
     }
 
     private ExternalBlobs externalBlobs() {
-        return ExternalBlobs.of(server.replicas().store());
+        return server.replicas().store().externalBlobs();
     }
 
     /** Returns the server, which counts clients and documents, and deletes local-first documents. Do not close it. */

@@ -9,6 +9,7 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.FairScan;
 import dev.thalweg.server.storage.internal.Feeds;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ final class TenantFeeds implements AllTenants {
         this.store = store;
         this.ids = ids;
         this.clients = clients;
-        feeds = ((Feeds.Store) store).feeds();
+        feeds = ServerStore.of(store).feeds((_, message) -> new IllegalArgumentException(message));
     }
 
     /**

@@ -192,7 +192,7 @@ class CollectionTest {
             report.connect();
             assertThat(next(rejected).reason()).contains("refers to " + deleted.path());
 
-            ManagedStore store = (ManagedStore) service.server().replicas().store();
+            ManagedStore store = service.server().replicas().store().managed();
             DocumentKey key = new DocumentKey("acme", "report");
             await().until(() -> store.deleteObjects(key, List.of(Blobs.id(new byte[] {3})),
                     Set.copyOf(store.commits(key))));

@@ -17,7 +17,7 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.storage.AttachmentStore;
 import dev.thalweg.server.storage.ManagedStore;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.service.internal.postgres.PostgresAttachments;
 import dev.thalweg.service.internal.postgres.PostgresSettings;
 import dev.thalweg.service.internal.postgres.TestDatabase;
@@ -109,7 +109,7 @@ final class BucketService implements AutoCloseable {
     }
 
     ManagedStore store() {
-        return (ManagedStore) service.server().replicas().store();
+        return service.server().replicas().store().managed();
     }
 
     String sql(String statement) throws SQLException {
@@ -123,7 +123,7 @@ final class BucketService implements AutoCloseable {
     /** Makes all keys older, and deletes what the service would delete then. */
     void passDays(int days) throws Exception {
         sql("UPDATE thalweg.attachment_key SET since = since - interval '" + days + " days'");
-        ((PostgresAttachments) ExternalBlobs.of(store())).sweep(BucketSettings.DEFAULT_DELAY);
+        ((PostgresAttachments) ServerStore.of(store()).externalBlobs()).sweep(BucketSettings.DEFAULT_DELAY);
     }
 
     /** Sends a request with a token for a document. With a body, it is a POST. */

@@ -31,6 +31,7 @@ import dev.thalweg.server.internal.session.SummaryControl;
 import dev.thalweg.server.internal.session.TenantUsage;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -63,19 +64,21 @@ final class Node implements DocumentHost, ServerMonitor {
         threads = clock.start();
         loop = clock.start();
         store = world.database.connect(loop, world::restart);
+        ServerStore wrapped = ServerStore.of(store);
         RecentMessages recent = new RecentMessages(10, 1 << 20);
-        Committer committer = new Committer(store, this, new TenantUsage(store, LIMITS, threads::execute), recent);
-        replicas = new Replicas(store, LIMITS, threads::execute);
+        Committer committer = new Committer(wrapped, this, new TenantUsage(wrapped, LIMITS, threads::execute), recent);
+        replicas = new Replicas(wrapped, LIMITS, threads::execute);
         replicas.summaries().start(new SummaryControl.Times(5000, 40, 600_000));
         replicas.collection().start(RETENTION);
         RuleCheck.install(rules, replicas, this);
-        documents = new Documents(store, committer, SESSIONS, threads::execute, clock::now,
+        documents = new Documents(wrapped, committer, SESSIONS, threads::execute, clock::now,
                 ServerMonitor.of(List.of(this, recent)), LIMITS.getInt(Limit.BLOCK_SIZE), replicas);
-        DocumentStorage stored = new DocumentStorage(store, committer, clock::now, recent, 25, null, replicas.loads());
-        embedded = new EmbeddedDocuments(this, store, stored, () -> loop, threads::execute, LIMITS);
+        DocumentStorage stored = new DocumentStorage(wrapped, committer, clock::now, recent, 25, null,
+                replicas.loads());
+        embedded = new EmbeddedDocuments(this, wrapped, stored, () -> loop, threads::execute, LIMITS);
         Erasures erasures = new Erasures(stored, replicas, this, () -> loop);
         documents.rewriteWith(erasures);
-        DocumentIndex index = new DocumentIndex(store, null);
+        DocumentIndex index = new DocumentIndex(wrapped, null);
         management = new Management(index, this, null, () -> loop, null, clock::now,
                 new History(index, replicas, stored, null, erasures));
     }

@@ -10,6 +10,7 @@ import dev.thalweg.server.internal.session.Replicas;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.ServerStore;
 
 /** Shows the oracle each stored state. Its reader follows the whole log, and so depends on no later summary. */
 final class Timeline {
@@ -23,7 +24,8 @@ final class Timeline {
     void written(StoreWrite write) {
         try {
             if (write instanceof StoreWrite.Create) {
-                reader = new Replicas(world.database.contents, ResourceLimits.DEFAULT, Runnable::run).read(Node.KEY);
+                reader = new Replicas(ServerStore.of(world.database.contents), ResourceLimits.DEFAULT, Runnable::run)
+                        .read(Node.KEY);
                 world.oracle.created(new View(reader.container()));
             } else if (write instanceof StoreWrite.Append append) {
                 for (LoggedMessage logged : append.messages()) {

@@ -86,6 +86,17 @@ class ModuleDependenciesTest {
                 .check(CLASSES);
     }
 
+    /** The server wraps its store, so such a check elsewhere would fail even for a store that has the interface. */
+    @Test
+    void onlyServerStoreAsksWhichInterfacesAStoreHas() {
+        Set<JavaClass> abilities = CLASSES.get("dev.thalweg.server.storage.DocumentStore").getAllSubclasses().stream()
+                .flatMap(store -> store.getAllRawInterfaces().stream())
+                .filter(type -> type.getName().startsWith("dev.thalweg.server.")).collect(Collectors.toSet());
+        assertThat(CLASSES.stream().flatMap(type -> type.getInstanceofChecks().stream())
+                .filter(check -> abilities.contains(check.getRawType()))
+                .map(check -> check.getOwner().getOwner().getSimpleName()).distinct()).containsExactly("ServerStore");
+    }
+
     @Test
     void modulesUseOnlyTheirDependencies() {
         classes().should(new ArchCondition<JavaClass>("depend along the arrows between the modules") {

@@ -180,7 +180,7 @@ class LostRowsTest {
         sql = new JdbcTemplate(application.getBean(DataSource.class));
         service = application.getBean(EmbeddedService.class);
         backend = application.getBean(ThalwegClient.class);
-        store = (ManagedStore) service.server().replicas().store();
+        store = service.server().replicas().store().managed();
         clients = application.getBean("clients", RowLink.class);
         bids = application.getBean("bids", RowLink.class);
     }

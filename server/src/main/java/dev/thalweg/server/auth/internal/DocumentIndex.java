@@ -4,10 +4,10 @@ import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.LostDocuments;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Tells which documents a service has. Blocks. */
-public record DocumentIndex(DocumentStore store, SharedJournal journal) {
+public record DocumentIndex(ServerStore store, SharedJournal journal) {
     /* How many ids are read at once to pass the reserved ones, which follow each other. */
     private static final int RESERVED_PAGE = 5000;
 

@@ -26,9 +26,9 @@ import dev.thalweg.server.internal.session.Loads;
 import dev.thalweg.server.internal.session.Loop;
 import dev.thalweg.server.internal.sync.SyncHost;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param loops returns a loop of the service. An open document can run on that of a client, so it must not end with it
  * @param threads threads that may block
  */
-public record EmbeddedDocuments(DocumentHost host, DocumentStore store, DocumentStorage stored, Supplier<Loop> loops,
+public record EmbeddedDocuments(DocumentHost host, ServerStore store, DocumentStorage stored, Supplier<Loop> loops,
         Executor threads, ResourceLimits limits) {
     private static final int DECODING_SECONDS = 5;
 
@@ -94,7 +94,7 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, Document
     /** Performs a request that can wait for the bucket of attachments. */
     <T> void transfer(Grant grant, String documentId, Timers timers, Outcome<T> outcome, Request<T> request) {
         // The usual threads reject it once the service has stopped.
-        request(ExternalBlobs.of(store).hasBucket() ? task -> threads.execute(() -> ExternalBlobs.THREADS.execute(task))
+        request(store.externalBlobs().hasBucket() ? task -> threads.execute(() -> ExternalBlobs.THREADS.execute(task))
                 : threads, grant, documentId, timers, outcome, request);
     }
 

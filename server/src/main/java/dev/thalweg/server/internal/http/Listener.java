@@ -35,8 +35,7 @@ import dev.thalweg.server.internal.session.Loop;
 import dev.thalweg.server.internal.session.TenantExecutor;
 import dev.thalweg.server.internal.sync.SyncHost;
 import dev.thalweg.server.internal.sync.SyncService;
-import dev.thalweg.server.storage.DocumentStore;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import io.netty.handler.codec.compression.StandardCompressionOptions;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.AbstractVerticle;
@@ -76,7 +75,7 @@ public final class Listener {
     private final Map<String, SocketEndpoint> sockets;
     private final ServerOptions options;
     private final boolean briefHealth;
-    private final DocumentStore store;
+    private final ServerStore store;
     private final SyncHost sync;
     private final LongSupplier clock;
     private final @Nullable Certificates certificates;
@@ -94,7 +93,7 @@ public final class Listener {
      * @param endpoints threads for the additional routes of the embedding program
      * @param clock returns milliseconds since 1970
      */
-    public Listener(ServerSettings settings, DocumentStore store, Committer committer, DocumentStorage stored,
+    public Listener(ServerSettings settings, ServerStore store, Committer committer, DocumentStorage stored,
             DocumentHost documents, SyncService sync, Executor threads, Executor endpoints, FatalErrors fatal,
             LongSupplier clock) {
         options = settings.options();
@@ -255,7 +254,7 @@ public final class Listener {
     private JsonObject health() {
         String problem = store.full();
         JsonObject.Builder health = JsonObject.builder().put("status", problem == null ? "ok" : problem)
-                .putIfPresent("attachments", ExternalBlobs.of(store).problem());
+                .putIfPresent("attachments", store.externalBlobs().problem());
         if (standby) {
             health.put("standby", true);
         }

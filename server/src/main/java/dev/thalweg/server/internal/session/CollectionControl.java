@@ -5,9 +5,9 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.internal.session.DocumentTask.OpenDocument;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StoredLock;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitObject;
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 public final class CollectionControl {
     private static final System.Logger LOG = SafeLog.of(CollectionControl.class);
 
-    private final DocumentStore store;
+    private final ServerStore store;
     /* Zero while nothing is removed. */
     private volatile long afterMillis;
 
-    CollectionControl(DocumentStore store) {
+    CollectionControl(ServerStore store) {
         this.store = store;
     }
 

@@ -5,11 +5,11 @@ import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.CopyingStore;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.storage.GitBlob;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class Committer {
 
     private static final int MAX_GROUP = 4096;
 
-    private final DocumentStore store;
+    private final ServerStore store;
     /* Its monitor also guards `writing` and `stopping`. */
     private final ArrayDeque<Job> queue = new ArrayDeque<>();
     private final @Nullable Thread thread;
@@ -48,7 +48,7 @@ public final class Committer {
     private boolean stopping;
 
     /** Starts the writer thread if the store is durable. */
-    public Committer(DocumentStore store) {
+    public Committer(ServerStore store) {
         this(store, ServerMonitor.NONE, new TenantUsage(store, ResourceLimits.DEFAULT, Runnable::run),
                 new RecentMessages(0, 0));
     }
@@ -60,7 +60,7 @@ public final class Committer {
      * @param usage receives the sizes of writes, and knows the quotas
      * @param recent receives the stored messages
      */
-    public Committer(DocumentStore store, ServerMonitor monitor, TenantUsage usage, RecentMessages recent) {
+    public Committer(ServerStore store, ServerMonitor monitor, TenantUsage usage, RecentMessages recent) {
         this.recent = recent;
         this.usage = usage;
         this.store = store;

@@ -18,6 +18,7 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StoredLock;
 import dev.thalweg.wire.internal.ServerFrames;
 import java.util.ArrayList;
@@ -98,7 +99,7 @@ final class DocumentSession implements Ordering.Results {
     }
 
     /** Returns whether a store lacks this document or its last messages. Blocks; can be called on any thread. */
-    boolean isLostBy(DocumentStore store) throws StoreException {
+    boolean isLostBy(ServerStore store) throws StoreException {
         int known = persisted;
         DocumentStore.Header header = store.header(key);
         return header == null || header.created() != created || header.headSequenceNumber() < known;

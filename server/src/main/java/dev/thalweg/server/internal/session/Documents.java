@@ -7,9 +7,8 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.server.storage.internal.FencedStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -26,7 +25,7 @@ public final class Documents implements DocumentHost {
     private static final int RETRY_SECONDS = 5;
     private static final ConnectError STOPPING = new ConnectError(503, "The server is stopping", 1);
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final SessionContext context;
     private final ConcurrentMap<DocumentKey, Entry> entries = new ConcurrentHashMap<>();
     private volatile boolean stopping;
@@ -38,7 +37,7 @@ public final class Documents implements DocumentHost {
      * @param workers threads that may block
      * @param clock returns milliseconds since 1970
      */
-    public Documents(DocumentStore store, Committer committer, ResourceLimits limits, Executor workers,
+    public Documents(ServerStore store, Committer committer, ResourceLimits limits, Executor workers,
             LongSupplier clock) {
         this(store, committer, limits, workers, clock, ServerMonitor.NONE, ServiceConfiguration.DEFAULT.blockSize());
     }
@@ -49,14 +48,14 @@ public final class Documents implements DocumentHost {
      * @param monitor receives latencies and errors
      * @param blockSize that is announced to clients
      */
-    public Documents(DocumentStore store, Committer committer, ResourceLimits limits, Executor workers,
+    public Documents(ServerStore store, Committer committer, ResourceLimits limits, Executor workers,
             LongSupplier clock, ServerMonitor monitor, int blockSize) {
         this(store, committer, limits, workers, clock, monitor, blockSize,
                 new Replicas(store, ResourceLimits.DEFAULT, workers));
     }
 
     /** Creates documents whose replicas have their own limits, threads and checks. */
-    public Documents(DocumentStore store, Committer committer, ResourceLimits limits, Executor workers,
+    public Documents(ServerStore store, Committer committer, ResourceLimits limits, Executor workers,
             LongSupplier clock, ServerMonitor monitor, int blockSize, Replicas replicas) {
         this.store = store;
         this.context = new SessionContext(limits, committer, new Summaries(store, replicas.loads(), monitor), workers,
@@ -214,7 +213,7 @@ public final class Documents implements DocumentHost {
          */
         void arrive(Newcomer newcomer) {
             DocumentSession open = session;
-            if (open == null || gone || stopping || !(store instanceof FencedStore)) {
+            if (open == null || gone || stopping || !store.isShared()) {
                 connect(newcomer);
                 return;
             }

@@ -11,7 +11,7 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
-import dev.thalweg.server.storage.internal.FencedStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StoredLock;
 import dev.thalweg.storage.ProtocolState;
 import java.util.ArrayList;
@@ -31,10 +31,9 @@ record LoadedDocument(Sequencer sequencer, @Nullable String lastMessage, Summari
     private static final int PAGE = 2000;
 
     /** Loads a document, or returns null when it does not exist. Blocks. */
-    static @Nullable LoadedDocument load(DocumentStore store, Summaries summaries, DocumentKey document,
+    static @Nullable LoadedDocument load(ServerStore store, Summaries summaries, DocumentKey document,
             int maxMessageSize) throws StoreException, ProtocolException {
-        DocumentStore.Header header = store instanceof FencedStore fenced ? fenced.claim(document)
-                : store.header(document);
+        DocumentStore.Header header = store.claim(document);
         if (header == null) {
             return null;
         }
@@ -72,7 +71,7 @@ record LoadedDocument(Sequencer sequencer, @Nullable String lastMessage, Summari
     }
 
     /* The clients in it are disconnected, so their own sequence numbers do not matter. */
-    private static SequencerCheckpoint atSummary(DocumentStore store, DocumentKey document)
+    private static SequencerCheckpoint atSummary(ServerStore store, DocumentKey document)
             throws StoreException, ProtocolException {
         Version latest = Version.latest(store, document);
         if (latest == null) {

@@ -3,10 +3,10 @@ package dev.thalweg.server.internal.session;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.ObjectBatches;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
@@ -94,7 +94,7 @@ public final class Loads {
     private static final int PER_OBJECT = 400;
     private static final int PER_BYTE = 4;
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final Executor threads;
     private final long smallBytes;
     private final long cacheBytes;
@@ -106,7 +106,7 @@ public final class Loads {
      * @param threads run each task at once, however many others are running
      * @param heap    the bytes of the heap, from which the limits follow
      */
-    public Loads(DocumentStore store, Executor threads, long heap) {
+    public Loads(ServerStore store, Executor threads, long heap) {
         this.store = store;
         this.threads = threads;
         smallBytes = heap / 128;

@@ -37,7 +37,7 @@ final class ReadAhead {
         this.batches = batches;
         this.inMemory = inMemory;
         // Other stores would be asked for each object anyway.
-        bytes = batches.store() instanceof ObjectBatches.Store ? 0 : MAX_BYTES;
+        bytes = batches.areRemote() ? 0 : MAX_BYTES;
     }
 
     /** Notes the entries of an object if it is a folder. The first one is the root. */

@@ -13,10 +13,10 @@ import dev.thalweg.schema.internal.DataTypes;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.LogReader;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.GitCommit;
 import java.util.HashMap;
@@ -41,7 +41,7 @@ public final class Replicas {
 
     private record Kept(ContainerReplica replica, long bytes) {}
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final ResourceLimits limits;
     private final Executor threads;
     private final long memory;
@@ -60,7 +60,7 @@ public final class Replicas {
     private volatile long maxBytes;
 
     /** @param threads run each task at once, however many others are running */
-    public Replicas(DocumentStore store, ResourceLimits limits, Executor threads) {
+    public Replicas(ServerStore store, ResourceLimits limits, Executor threads) {
         this.store = store;
         this.limits = limits;
         this.threads = threads;
@@ -121,7 +121,7 @@ public final class Replicas {
     }
 
     /** Returns the store of the documents, for reading. */
-    public DocumentStore store() {
+    public ServerStore store() {
         return store;
     }
 

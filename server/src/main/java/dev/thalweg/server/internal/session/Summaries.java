@@ -7,9 +7,9 @@ import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.internal.Scribe;
@@ -34,11 +34,11 @@ final class Summaries {
     private static final int PAGE = 2000;
     static final int PAGE_CHARACTERS = 16 * 1024 * 1024;
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final Loads loads;
     private final ServerMonitor monitor;
 
-    Summaries(DocumentStore store, Loads loads, ServerMonitor monitor) {
+    Summaries(ServerStore store, Loads loads, ServerMonitor monitor) {
         this.store = store;
         this.loads = loads;
         this.monitor = monitor;

@@ -3,10 +3,10 @@ package dev.thalweg.server.internal.session;
 import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.storage.GitObject;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares what tenants have stored with their quotas. Only tenants that have one and write are measured. Thread-safe. */
 public final class TenantUsage {
-    private final DocumentStore store;
+    private final ServerStore store;
     private final TenantLimits limits;
     private final Executor workers;
     private final ConcurrentMap<String, StorageMeter> meters = new ConcurrentHashMap<>();
@@ -26,7 +26,7 @@ public final class TenantUsage {
      * @param store quotas have no effect unless it is a {@link ManagedStore}
      * @param workers threads that may block
      */
-    public TenantUsage(DocumentStore store, ResourceLimits limits, Executor workers) {
+    public TenantUsage(ServerStore store, ResourceLimits limits, Executor workers) {
         this.store = store;
         this.limits = new TenantLimits(limits);
         this.workers = workers;
@@ -47,9 +47,7 @@ public final class TenantUsage {
 
     /** Measures what a tenant has stored. Blocks. */
     public ManagedStore.Usage measure(String tenantId) throws StoreException {
-        if (!(store instanceof ManagedStore managed)) {
-            throw new StoreException(store.getClass().getName() + " cannot be measured, because it is no ManagedStore");
-        }
+        ManagedStore managed = store.managed((_, message) -> new StoreException(message));
         StorageMeter meter = meters.get(tenantId);
         return meter == null ? managed.usage(tenantId) : meter.measure();
     }
@@ -69,9 +67,9 @@ public final class TenantUsage {
     StorageMeter meter(String tenantId, boolean creates) {
         boolean limited = limits.get(Limit.TENANT_BYTES, tenantId) != Limit.NONE
                 || creates && limits.get(Limit.TENANT_DOCUMENTS, tenantId) != Limit.NONE;
-        return limited && store instanceof ManagedStore managed
+        return limited && store.isManaged()
                 ? meters.computeIfAbsent(tenantId,
-                        id -> new StorageMeter(managed, id, limits, workers, System::nanoTime))
+                        id -> new StorageMeter(store.managed(), id, limits, workers, System::nanoTime))
                 : null;
     }
 

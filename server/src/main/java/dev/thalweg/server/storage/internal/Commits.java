@@ -18,7 +18,7 @@ public final class Commits {
     /** A commit, and the id under which it is stored. */
     public record Entry(String id, GitCommit commit) {}
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final DocumentKey document;
     private @Nullable String next;
     private int limit = FIRST_PAGE;
@@ -26,7 +26,7 @@ public final class Commits {
 
     /** @param latest null for no commits */
     public Commits(DocumentStore store, DocumentKey document, @Nullable String latest) {
-        this.store = store;
+        this.store = ServerStore.of(store);
         this.document = document;
         next = latest;
     }
@@ -43,8 +43,9 @@ public final class Commits {
     }
 
     private List<Entry> read(String id) throws StoreException {
-        if (store instanceof ObjectBatches.Store remote) {
-            return remote.batches(document).commits(id, limit);
+        ObjectBatches.Queries remote = store.batches(document);
+        if (remote != null) {
+            return remote.commits(id, limit);
         }
         return store.object(document, id) instanceof GitCommit commit ? List.of(new Entry(id, commit)) : List.of();
     }

@@ -1,7 +1,6 @@
 package dev.thalweg.server.storage.internal;
 
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.storage.GitBlob;
 import java.util.concurrent.Executor;
@@ -45,11 +44,6 @@ public interface ExternalBlobs {
         }
     }
 
-    /** Returns those of a store. */
-    static ExternalBlobs of(DocumentStore store) {
-        return store instanceof Store external ? external.externalBlobs() : NONE;
-    }
-
     /** Returns whether this service has a bucket. Does not block. */
     default boolean hasBucket() {
         return false;
@@ -66,7 +60,7 @@ public interface ExternalBlobs {
     }
 
     /** Moves the attachments that a new document has brought along to the bucket. After a failure they stay. Does not block. */
-    default void moveLater(DocumentStore store, DocumentKey document) {}
+    default void moveLater(ServerStore store, DocumentKey document) {}
 
     /**
      * Deletes the bytes of deleted attachments now instead of after the delay, with their versions. It can be repeated

@@ -2,6 +2,7 @@ package dev.thalweg.server.storage.internal;
 
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogRewrite(DocumentKey document, int head, List<LoggedMessage> messages, @Nullable RefChange ref) {
     /** A store from which data can be erased. */
-    public interface Store {
+    public interface Store extends ManagedStore {
         /** Makes a change. Returns false and changes nothing if the head or the ref is not as expected. */
         boolean rewrite(LogRewrite rewrite) throws StoreException;
 

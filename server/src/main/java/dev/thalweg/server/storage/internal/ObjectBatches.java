@@ -39,10 +39,20 @@ public record ObjectBatches(DocumentStore store, DocumentKey document) {
     /** @param object null if it is not stored */
     public record Found(String id, @Nullable GitObject object) {}
 
+    /** Returns whether the requests cross a network, so that reading several objects at once saves time. */
+    public boolean areRemote() {
+        return queries() != null;
+    }
+
+    private @Nullable Queries queries() {
+        return ServerStore.of(store).batches(document);
+    }
+
     /** Reads the first of some objects, in order: at least one, and otherwise at most a few megabytes. */
     public List<Found> first(Collection<String> ids) throws StoreException {
-        if (store instanceof Store remote) {
-            return remote.batches(document).first(ids.stream().limit(SIZE).toList());
+        Queries remote = queries();
+        if (remote != null) {
+            return remote.first(ids.stream().limit(SIZE).toList());
         }
         String id = ids.iterator().next();
         return List.of(new Found(id, store.object(document, id)));
@@ -57,8 +67,9 @@ public record ObjectBatches(DocumentStore store, DocumentKey document) {
 
     /** Returns those of at most {@link #SIZE} ids that belong to blobs. */
     public Set<String> blobs(List<String> ids) throws StoreException {
-        if (store instanceof Store remote && !ids.isEmpty()) {
-            return Set.copyOf(remote.batches(document).blobs(ids));
+        Queries remote = queries();
+        if (remote != null && !ids.isEmpty()) {
+            return Set.copyOf(remote.blobs(ids));
         }
         Set<String> blobs = new HashSet<>();
         for (String id : ids) {

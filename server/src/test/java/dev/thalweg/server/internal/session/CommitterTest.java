@@ -7,6 +7,7 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +28,7 @@ class CommitterTest {
     @Test
     void anInvalidWriteFailsAloneAndResultsArriveInOrder() throws Exception {
         try (SqliteStore store = SqliteStore.open(directory)) {
-            Committer committer = new Committer(store);
+            Committer committer = new Committer(ServerStore.of(store));
             List<String> results = Collections.synchronizedList(new ArrayList<>());
             for (String document : List.of("a", "b")) {
                 committer.submit(new StoreWrite.Create(new DocumentKey("t", document), List.of(), "ref", 1),
@@ -54,7 +55,7 @@ class CommitterTest {
     void aCallerThatWritesAlsoWritesWhatArrivesMeanwhile() throws Exception {
         try (SqliteStore store = SqliteStore.open(directory)) {
             store.write(List.of(new StoreWrite.Create(new DocumentKey("t", "a"), List.of(), "ref", 1)));
-            Committer committer = new Committer(store);
+            Committer committer = new Committer(ServerStore.of(store));
             List<Thread> writers = Collections.synchronizedList(new ArrayList<>());
             committer.submitOrWrite(append("a", 1),
                     first -> committer.submit(append("a", 2), second -> writers.add(Thread.currentThread())));
@@ -68,7 +69,7 @@ class CommitterTest {
     @Test
     void writesToAClosedStoreFailWithoutEndingTheThread() throws Exception {
         SqliteStore store = SqliteStore.open(directory);
-        Committer committer = new Committer(store);
+        Committer committer = new Committer(ServerStore.of(store));
         store.close();
         List<StoreException> failures = Collections.synchronizedList(new ArrayList<>());
         committer.submit(append("a", 1), failures::add);

@@ -12,6 +12,7 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.MemoryStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
@@ -81,9 +82,10 @@ class DocumentsTest {
         String first = Scribe.create(new SummaryStore(staged), "a", new SummaryNode.Tree(Map.of()),
                 ProtocolState.initial(), 0).latest();
         store.write(List.of(new StoreWrite.Create(key, staged.objects(), first, 0)));
-        Committer committer = new Committer(store);
+        Committer committer = new Committer(ServerStore.of(store));
         QueuedLoop loop = new QueuedLoop();
-        Documents documents = new Documents(store, committer, ResourceLimits.DEFAULT, loop::execute, () -> 0);
+        Documents documents = new Documents(ServerStore.of(store), committer, ResourceLimits.DEFAULT, loop::execute,
+                () -> 0);
         AtomicInteger runs = new AtomicInteger();
         documents.rewriteWith(
                 (document, arguments) -> new ConnectError(RewriteRequest.DONE, "run " + runs.incrementAndGet()));
@@ -103,9 +105,10 @@ class DocumentsTest {
     @Test
     void requestsForADocumentThatIsClosedWhileItLoadsGetTheReason(@TempDir Path directory) throws Exception {
         try (SqliteStore store = SqliteStore.open(directory)) {
-            Committer committer = new Committer(store);
+            Committer committer = new Committer(ServerStore.of(store));
             Queue<Runnable> workers = new ArrayDeque<>();
-            Documents documents = new Documents(store, committer, ResourceLimits.DEFAULT, workers::add, () -> 0);
+            Documents documents = new Documents(ServerStore.of(store), committer, ResourceLimits.DEFAULT, workers::add,
+                    () -> 0);
             DocumentKey key = new DocumentKey("t", "a");
 
             CompletableFuture<String> before = documents.run(key, new DirectLoop(), document -> "ran");

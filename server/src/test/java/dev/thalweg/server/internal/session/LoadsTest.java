@@ -10,6 +10,7 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.MemoryStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.internal.SummaryBuilder;
@@ -28,9 +29,9 @@ class LoadsTest {
     private static final long HEAP = 1 << 20;
 
     private final MemoryStore store = new MemoryStore();
-    private final Loads loads = new Loads(store, Runnable::run, HEAP);
+    private final Loads loads = new Loads(ServerStore.of(store), Runnable::run, HEAP);
     /* Its cache has room for a summary that counts as large. */
-    private final Loads roomy = new Loads(store, Runnable::run, 8 * HEAP);
+    private final Loads roomy = new Loads(ServerStore.of(store), Runnable::run, 8 * HEAP);
     private final CompletableFuture<Void> release = new CompletableFuture<>();
     private final List<Thread> threads = new ArrayList<>();
     private final List<String> begun = new CopyOnWriteArrayList<>();

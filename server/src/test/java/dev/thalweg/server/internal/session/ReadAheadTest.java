@@ -10,6 +10,7 @@ import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.Commits;
 import dev.thalweg.server.storage.internal.MemoryStore;
 import dev.thalweg.server.storage.internal.ObjectBatches;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
@@ -30,7 +31,7 @@ class ReadAheadTest implements ObjectBatches.Queries {
 
     private final MemoryStore store = new MemoryStore();
     private final List<List<String>> requests = new ArrayList<>();
-    private final Loads loads = new Loads(remote(), Runnable::run, 1L << 30);
+    private final Loads loads = new Loads(ServerStore.of(remote()), Runnable::run, 1L << 30);
     private boolean failing;
 
     private DocumentStore remote() {

@@ -6,6 +6,7 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -111,7 +112,7 @@ class StorageMeterTest {
 
     @Test
     void tenantsThatAreIdleOrHaveNoQuotaAreNotMeasured() {
-        TenantUsage usage = new TenantUsage(store, ResourceLimits.DEFAULT, Runnable::run);
+        TenantUsage usage = new TenantUsage(ServerStore.of(store), ResourceLimits.DEFAULT, Runnable::run);
         for (int i = 0; i < 1000; i++) {
             usage.setQuota("idle-" + i, Map.of(Limit.TENANT_BYTES, QUOTA));
         }

@@ -9,6 +9,7 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.MemoryStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -28,9 +29,10 @@ class TenantUsageTest {
                     }
                     return result;
                 });
-        TenantUsage usage = new TenantUsage(store, ResourceLimits.DEFAULT.with(Limit.TENANT_DOCUMENTS, 2),
+        TenantUsage usage = new TenantUsage(ServerStore.of(store),
+                ResourceLimits.DEFAULT.with(Limit.TENANT_DOCUMENTS, 2),
                 measurements::add);
-        Committer committer = new Committer(store, ServerMonitor.NONE, usage, new RecentMessages(0, 0));
+        Committer committer = new Committer(ServerStore.of(store), ServerMonitor.NONE, usage, new RecentMessages(0, 0));
         assertThat(committer.full("t", true)).isNull();
         committer.submit(new StoreWrite.Create(new DocumentKey("t", "d"), List.of(), "ref", 1),
                 failure -> assertThat(failure).isNull());

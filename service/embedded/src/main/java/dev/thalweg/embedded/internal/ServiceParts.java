@@ -17,8 +17,8 @@ import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.auth.internal.SharedJournal;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.MemoryStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.WriteHealth;
 import dev.thalweg.service.internal.postgres.DocumentLease;
 import dev.thalweg.service.internal.postgres.PostgresAttachments;
@@ -82,8 +82,8 @@ public final class ServiceParts {
     public static ServiceParts on(Storage storage, Shutdown shutdown, ResourceLimits limits, boolean clustered,
             Consumer<QueuedJournal> opened) throws IOException, StoreException {
         shutdown.add(Part.STORAGE, storage);
-        BlockingJournal journal = storage.documents() instanceof WriteHealth.Store store
-                ? new WatchedJournal(storage.journal(), store.writeHealth()) : storage.journal();
+        WriteHealth health = ServerStore.of(storage.documents()).writeHealth();
+        BlockingJournal journal = health == null ? storage.journal() : new WatchedJournal(storage.journal(), health);
         ServiceParts parts = new ServiceParts(shutdown, limits, storage.documents(), outcomes -> {
             QueuedJournal queued = new QueuedJournal(journal, outcomes);
             shutdown.add(Part.JOURNAL, queued);
@@ -133,7 +133,7 @@ public final class ServiceParts {
 
     private Journal openJournal(Executor outcomes) {
         SharedJournal shared = new SharedJournal(journals.apply(outcomes), outcomes);
-        index = new DocumentIndex(store, shared);
+        index = new DocumentIndex(ServerStore.of(store), shared);
         journalOpened.accept(shared);
         return shared.journal();
     }
@@ -150,7 +150,7 @@ public final class ServiceParts {
 
     /** Sets where the bytes of attachments are stored. */
     public void storeAttachments(BucketSettings bucket) throws StoreException {
-        if (ExternalBlobs.of(store) instanceof PostgresAttachments attachments) {
+        if (ServerStore.of(store).externalBlobs() instanceof PostgresAttachments attachments) {
             attachments.serve(bucket.store(), bucket.delay());
         } else if (bucket.store() != null) {
             throw new IllegalStateException("attachments can be in a bucket only if the documents are in PostgreSQL");

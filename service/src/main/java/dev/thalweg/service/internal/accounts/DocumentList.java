@@ -80,9 +80,7 @@ final class DocumentList {
     }
 
     private List<Listed> all(String tenant, Role role, String after, int limit) throws AccountException, SQLException {
-        if (!(rights.index().store() instanceof ManagedStore store)) {
-            throw new AccountException(501, "The store of this service cannot list its documents");
-        }
+        ManagedStore store = rights.index().store().managed(AccountException::new);
         try {
             return rights.index().documents(store, tenant, after, limit).stream()
                     .map(found -> new Listed(found.id(), found.service(), found.localFirst(), role)).toList();

@@ -6,9 +6,9 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
-import dev.thalweg.server.storage.internal.FencedStore;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectSet;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.service.internal.copy.DocumentReader;
 import dev.thalweg.storage.GitCommit;
@@ -148,18 +148,17 @@ public final class Repair {
         objects.put(commit);
         // A store keeps an object that it has, even if that is damaged.
         delete(objects.objects().stream().map(GitObject::id).filter(damagedObjects::contains).toList());
+        ServerStore target = ServerStore.of(store);
         for (int attempt = 1;; attempt++) {
-            if (store instanceof FencedStore fenced) {
-                // A service that has the document open loses it, but takes it back as soon as a user types.
-                var _ = fenced.claim(document);
-            }
+            // A service that has the document open loses it, but takes it back as soon as a user types.
+            var _ = target.claim(document);
             try {
                 store.write(List.of(new StoreWrite.Put(document, objects.objects()),
                         new StoreWrite.Append(document, List.of(), null, commit.id())));
                 changed = true;
                 return;
             } catch (StoreException e) {
-                if (attempt == WRITE_ATTEMPTS || !(store instanceof FencedStore)) {
+                if (attempt == WRITE_ATTEMPTS || !target.isShared()) {
                     throw e;
                 }
             }

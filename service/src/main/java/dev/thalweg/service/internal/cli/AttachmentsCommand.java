@@ -4,7 +4,7 @@ import dev.thalweg.embedded.StoredAttachments;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.service.internal.backup.Report;
 import java.io.IOException;
 import java.util.List;
@@ -47,7 +47,7 @@ final class AttachmentsCommand extends AdminCommand {
         }
         try (Storage storage = Storage.existing(place)) {
             AuditArguments.record("attachments " + action, Map.of("store", place.toString()));
-            chosen.run(new StoredAttachments(storage.documents(), ExternalBlobs.of(storage.documents())));
+            chosen.run(new StoredAttachments(storage.documents(), ServerStore.of(storage.documents()).externalBlobs()));
         }
         return report.status();
     }

@@ -8,6 +8,7 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.TransactionalStore;
 import dev.thalweg.server.storage.internal.TransactionalStore.Work;
 import java.util.ArrayList;
@@ -71,7 +72,8 @@ public final class DocumentCopy {
         Work work = store -> copy(reader, document, header, existing, refs, store);
         boolean copied = true;
         try {
-            if (target instanceof TransactionalStore transactional) {
+            TransactionalStore transactional = ServerStore.of(target).transactions();
+            if (transactional != null) {
                 transactional.atomically(work);
             } else {
                 work.run(target);

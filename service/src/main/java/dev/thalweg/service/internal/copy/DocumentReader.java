@@ -12,10 +12,10 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectBatches;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
@@ -142,7 +142,8 @@ public final class DocumentReader {
                         objects.add(object);
                     } else if (object != null) {
                         noteDamaged(found.id());
-                    } else if (ExternalBlobs.of(store).hasBucket() && store.objectInfo(document, found.id()) != null) {
+                    } else if (ServerStore.of(store).externalBlobs().hasBucket()
+                            && store.objectInfo(document, found.id()) != null) {
                         damage.add("the attachment " + found.id() + " is missing or damaged in the bucket");
                     }
                 }

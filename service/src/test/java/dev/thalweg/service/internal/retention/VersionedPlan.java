@@ -47,7 +47,7 @@ final class VersionedPlan implements AutoCloseable {
 
     VersionedPlan(EmbeddedService.Builder builder) throws Exception {
         service = builder.start();
-        store = (ManagedStore) service.server().replicas().store();
+        store = service.server().replicas().store().managed();
         ada = remote(service.address(), Scopes.ALL);
         backend = service.client("backend");
     }

@@ -95,7 +95,7 @@ final class NewRows {
         this.firstTenant = firstTenant;
         this.hasTenants = hasTenants;
         this.executor = executor;
-        store = (ManagedStore) server.replicas().store();
+        store = server.replicas().store().managed();
     }
 
     /** Notes a transaction before its commit. Does not block. */

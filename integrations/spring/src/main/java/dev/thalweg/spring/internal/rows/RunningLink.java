@@ -6,7 +6,6 @@ import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.internal.http.rest.DocumentStorage;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.spring.internal.rows.refresh.Comparison;
 import dev.thalweg.spring.internal.rows.refresh.Polls;
 import dev.thalweg.spring.internal.rows.refresh.Problems;
@@ -55,7 +54,7 @@ public final class RunningLink implements LinkDefinition.Running {
         refresher = new Refresher(service, tree, tables, alone, open::containsKey);
         comparison = new Comparison(service.server().replicas(), tree, tables, refresher);
         polls = new Polls(prefix, open, tables, refresher, comparison, problems, threads);
-        erasure = new LinkErasure((ManagedStore) service.server().replicas().store(), refresher, polls);
+        erasure = new LinkErasure(service.server().replicas().store().managed(), refresher, polls);
         writer = new EditWriter(tree, tables, polls);
         if (link.tenantScope == null) {
             tables.setUp(service.tenant());

@@ -141,9 +141,7 @@ public record AttachmentRemoval(Erasures erasures, ManagedStore store) {
     /* Makes a summary without some attachments the latest one, and returns its commit. */
     private String summarize(DocumentKey key, Version latest, ContainerPast present, Set<String> ids,
             StagedObjects staged) throws Refusal, StoreException, ProtocolException {
-        if (!(store instanceof LogRewrite.Store rewriting)) {
-            throw new Refusal(501, "The store of this service cannot change the history of documents");
-        }
+        LogRewrite.Store rewriting = documents().store().rewriting(Refusal::new);
         Set<String> names = present.unreferencedAttachments(ids);
         names.addAll(ids);
         ProtocolState state = present.protocol();

@@ -23,9 +23,7 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.Commits;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.LogReader;
-import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.LostDocuments;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectBatches;
@@ -81,9 +79,10 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
      * @return the keys to {@linkplain #purge(List, JsonObject) purge}; none if it has no such documents
      */
     List<DocumentKey> deleteLost(DocumentKey shared) throws Refusal, StoreException {
-        if (!(documents.store() instanceof ManagedStore store)) {
+        if (!documents.store().isManaged()) {
             return List.of();
         }
+        ManagedStore store = documents.store().managed();
         List<DocumentKey> lost = LostDocuments.of(store, shared);
         if (lost.isEmpty()) {
             return List.of();
@@ -91,7 +90,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
         // Attachments keep the id that their document had when they were stored.
         List<DocumentKey> owners = Stream.concat(Stream.of(shared), DocumentIndex.beside(store, shared).stream())
                 .toList();
-        overwrite(store, lost);
+        overwrite(lost);
         return owners;
     }
 
@@ -102,9 +101,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
             // Another service may have it open.
             throw new Refusal(refusal.code(), refusal.message());
         }
-        if (!(documents.store() instanceof Renaming.Store store)) {
-            throw new Refusal(501, "The store of this service cannot rename its documents");
-        }
+        Renaming.Store store = documents.store().renaming(Refusal::new);
         List<Renaming> renamings = LostDocuments.renamings(shared, (long) documents.now());
         close(renamings);
         store.rename(renamings);
@@ -122,24 +119,22 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
     /* The stored Word files have the erased text, too. Returns the key of their document. */
     private DocumentKey deleteFiles(DocumentKey shared) throws Refusal, StoreException {
         DocumentKey key = new DocumentKey(shared.tenantId(), ReservedIds.FILES + shared.documentId());
-        if (documents.store() instanceof ManagedStore store && store.header(key) != null) {
-            overwrite(store, List.of(key));
+        if (documents.store().isManaged() && documents.store().header(key) != null) {
+            overwrite(List.of(key));
         }
         return key;
     }
 
-    private void overwrite(ManagedStore store, List<DocumentKey> keys) throws Refusal, StoreException {
+    private void overwrite(List<DocumentKey> keys) throws Refusal, StoreException {
         try {
             for (DocumentKey key : keys) {
-                delete(store, key);
+                delete(documents.store().managed(), key);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new StoreException("interrupted", e);
         }
-        if (store instanceof LogRewrite.Store files) {
-            files.overwriteJournals();
-        }
+        documents.store().overwriteJournals();
     }
 
     /** Closes a service document and deletes it, without those beside it. */
@@ -159,7 +154,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
     public JsonObject purge(List<DocumentKey> keys, JsonObject response) throws StoreException {
         int retained = 0;
         for (DocumentKey key : new LinkedHashSet<>(keys)) {
-            retained += ExternalBlobs.of(documents.store()).purge(key.tenantId(), key.documentId());
+            retained += documents.store().externalBlobs().purge(key.tenantId(), key.documentId());
         }
         return retained == 0 ? response : response.with("retainedAttachments", JsonValue.of(retained));
     }
@@ -308,8 +303,8 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
                 result = new HistoryRewrite(documents, replicas, key, Redaction.ofSurroundings(documents.store(), key))
                         .erase(arguments.integer(POINT, 0, documents.existing(key).headSequenceNumber()),
                                 arguments.optionalBool(ALL, false));
-            } else if (arguments.has(AttachmentRemoval.SECONDS) && documents.store() instanceof ManagedStore store) {
-                result = new AttachmentRemoval(this, store).perform(key, arguments);
+            } else if (arguments.has(AttachmentRemoval.SECONDS) && documents.store().isManaged()) {
+                result = new AttachmentRemoval(this, documents.store().managed()).perform(key, arguments);
             } else {
                 ReplacedAuthor author = author(arguments);
                 AuthoredContent content = AuthoredContent.read(documents.store(), key, author);

@@ -2,9 +2,9 @@ package dev.thalweg.server.internal.http.history;
 
 import dev.thalweg.history.internal.Authors;
 import dev.thalweg.history.internal.HistoryException;
+import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.history.internal.Periods;
 import dev.thalweg.history.internal.Points;
-import dev.thalweg.history.internal.HistoryReplicas;
 import dev.thalweg.history.internal.RevertLog;
 import dev.thalweg.history.internal.TextChanges;
 import dev.thalweg.json.JsonArray;
@@ -31,6 +31,7 @@ import dev.thalweg.server.internal.session.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StoredLock;
 import java.io.IOException;
 import java.util.List;
@@ -48,7 +49,7 @@ public final class History {
     private static final int THREADS_OF_TENANT = 2;
     private static final int RETRY_SECONDS = 5;
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final DocumentStorage documents;
     private final DocumentIndex index;
     private final Replicas replicas;
@@ -114,7 +115,8 @@ public final class History {
         // A link brings the document up to date, so it comes before the latest point is read.
         LinkedParts link = request.restores() ? link(key) : LinkedParts.NONE;
         StoredHistory source = source(key, documents.limits().oldest(key, caller.scopes()));
-        HistoryReplicas<StoreException> replay = new HistoryReplicas<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes(),
+        HistoryReplicas<StoreException> replay = new HistoryReplicas<>(source, key.documentId(), Replicas.TYPES,
+                replicas.maxBytes(),
                 memory);
         try {
             return switch (request) {

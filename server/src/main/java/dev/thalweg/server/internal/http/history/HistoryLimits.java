@@ -12,6 +12,7 @@ import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.server.storage.internal.ObjectSet;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.server.storage.internal.Versions;
 import java.util.ArrayList;
@@ -51,13 +52,13 @@ public final class HistoryLimits {
         }
     }
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final LongSupplier clock;
     /* The least recently used one first. */
     private final Map<Limit, Permitted> cached = new LinkedHashMap<>(16, 0.75f, true);
     private int size;
 
-    public HistoryLimits(DocumentStore store, LongSupplier clock) {
+    public HistoryLimits(ServerStore store, LongSupplier clock) {
         this.store = store;
         this.clock = clock;
     }

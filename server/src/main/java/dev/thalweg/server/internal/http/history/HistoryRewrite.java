@@ -88,14 +88,11 @@ final class HistoryRewrite {
 
     HistoryRewrite(DocumentStorage documents, Replicas replicas, DocumentKey key, Redaction redaction)
             throws Refusal, StoreException, ProtocolException {
-        if (!(documents.store() instanceof ManagedStore managed && managed instanceof LogRewrite.Store changeable)) {
-            throw new Refusal(501, "The store of this service cannot change the history of documents");
-        }
         this.documents = documents;
         this.key = key;
         this.redaction = redaction;
-        store = managed;
-        rewriting = changeable;
+        rewriting = documents.store().rewriting(Refusal::new);
+        store = documents.store().managed();
         buffer = redaction.objects();
         states = new PastStates(replicas, key, buffer);
         head = documents.existing(key).headSequenceNumber();

@@ -9,6 +9,7 @@ import dev.thalweg.server.internal.session.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ServerStore;
 
 /** Loads earlier states of documents for the service itself, and so without the limits of a token. Thread-safe. */
 public final class PastReplicas {
@@ -25,7 +26,7 @@ public final class PastReplicas {
      * @throws HistoryException with 400 if the store does not have the point yet, and with 410 if it has been deleted
      */
     public ContainerReplica at(DocumentKey key, int point) throws StoreException, ProtocolException, HistoryException {
-        DocumentStore store = replicas.store();
+        ServerStore store = replicas.store();
         DocumentStore.Header header = store.header(key);
         if (header == null) {
             throw new HistoryException(404, "No such document: " + key.documentId());
@@ -33,7 +34,8 @@ public final class PastReplicas {
         StoredHistory source = new StoredHistory(store, key, header, new SummaryChains(store), 0);
         return replicas.loads().<ContainerReplica, HistoryException>run(Loads.Purpose.HISTORY, key, load -> {
             source.readFor(load);
-            return new HistoryReplicas<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes()).replicaAt(point);
+            return new HistoryReplicas<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes())
+                    .replicaAt(point);
         });
     }
 }

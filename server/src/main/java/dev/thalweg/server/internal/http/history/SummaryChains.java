@@ -4,9 +4,9 @@ import dev.thalweg.history.internal.HistoryException;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.internal.http.history.SummaryChain.Link;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.Commits;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -21,12 +21,12 @@ final class SummaryChains {
     /* An id can be used again after its document was deleted. */
     private record Document(DocumentKey key, double created) {}
 
-    private final DocumentStore store;
+    private final ServerStore store;
     /* The least recently used one first. */
     private final Map<Document, List<Link>> cached = new LinkedHashMap<>(16, 0.75f, true);
     private int size;
 
-    SummaryChains(DocumentStore store) {
+    SummaryChains(ServerStore store) {
         this.store = store;
     }
 

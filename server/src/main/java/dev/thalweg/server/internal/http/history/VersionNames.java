@@ -145,8 +145,8 @@ final class VersionNames {
                     before.at(deleted.sequenceNumber()).size() == 1);
             String state = new VersionObjects(documents, key).state(deleted);
             if (replace(before, before.all().stream().filter(each -> !each.id().equals(id)).toList(), List.of(), own)) {
-                if (state != null && documents.store() instanceof ManagedStore store) {
-                    deleteState(store, state);
+                if (state != null && documents.store().isManaged()) {
+                    deleteState(documents.store().managed(), state);
                 }
                 return;
             }
@@ -189,9 +189,7 @@ final class VersionNames {
     /* Returns false if another change was faster. */
     private boolean replace(NamedVersions before, List<NamedVersion> after, List<GitObject> added, Set<String> removed)
             throws Refusal, ProtocolException, StoreException {
-        if (!(documents.store() instanceof RefChange.Store store)) {
-            throw new Refusal(501, "The store of this service has no named versions");
-        }
+        RefChange.Store store = documents.store().refChanges(Refusal::new);
         if (++attempts > ATTEMPTS) {
             throw new Refusal(503, "The named versions were changed " + ATTEMPTS + " times during this request", 1);
         }

@@ -4,10 +4,10 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.internal.session.Committer;
 import dev.thalweg.server.internal.session.TenantUsage;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.CopyingStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.ObjectInfo;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Map;
 
 /** The attachments that a new document takes from another one. Blocks. */
 final class CopiedAttachments {
-    private final DocumentStore store;
+    private final ServerStore store;
     private final DocumentKey source;
     /* In bytes, by id. */
     private final Map<String, Integer> sizes = new LinkedHashMap<>();
@@ -43,10 +43,11 @@ final class CopiedAttachments {
         // An attachment can have the same bytes as a part of the summary.
         create.objects().forEach(object -> sizes.remove(object.id()));
         Writes writes = new Writes(committer);
-        if (store instanceof CopyingStore.Provider provider) {
+        CopyingStore copies = store.copies();
+        if (copies != null) {
             long bytes = sizes.values().stream().mapToLong(Integer::longValue).sum();
             writes.withinQuota(create.document().tenantId(), TenantUsage.size(create) + bytes, 1,
-                    () -> committer.createCopy(provider.copies(), create, source, sizes.keySet(), bytes));
+                    () -> committer.createCopy(copies, create, source, sizes.keySet(), bytes));
             return;
         }
         // In a store in memory, both documents then share the bytes.

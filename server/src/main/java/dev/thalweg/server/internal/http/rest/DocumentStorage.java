@@ -20,8 +20,7 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
-import dev.thalweg.server.storage.internal.FencedStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.server.storage.internal.StoredLock;
 import dev.thalweg.storage.GitBlob;
@@ -46,7 +45,7 @@ public final class DocumentStorage {
 
     private static final int MAX_ID = 200;
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final Committer committer;
     private final Writes writes;
     private final LongSupplier clock;
@@ -61,7 +60,7 @@ public final class DocumentStorage {
      * @param clock returns milliseconds since 1970
      * @param page maximum number of messages in one response
      */
-    public DocumentStorage(DocumentStore store, Committer committer, LongSupplier clock, RecentMessages recent,
+    public DocumentStorage(ServerStore store, Committer committer, LongSupplier clock, RecentMessages recent,
             int page, @Nullable RuleCheck rules, Loads loads) {
         this.loads = loads;
         this.rules = rules;
@@ -172,7 +171,7 @@ public final class DocumentStorage {
             throw e;
         }
         if (copied == null && summary.entries().containsKey(".blobs")) {
-            ExternalBlobs.of(store).moveLater(store, key);
+            store.externalBlobs().moveLater(store, key);
         }
     }
 
@@ -197,7 +196,7 @@ public final class DocumentStorage {
     }
 
     /** Returns the store, for reading. */
-    public DocumentStore store() {
+    public ServerStore store() {
         return store;
     }
 
@@ -245,7 +244,7 @@ public final class DocumentStorage {
     /* After a failover, a shared database can lack a message, or have another document with the same name. */
     private boolean isLost(DocumentKey key, LoggedMessage message) throws StoreException {
         int number = message.sequenceNumber();
-        return store instanceof FencedStore && !store.messages(key, number - 1, number + 1, 1).contains(message);
+        return store.isShared() && !store.messages(key, number - 1, number + 1, 1).contains(message);
     }
 
     /**
@@ -376,7 +375,7 @@ public final class DocumentStorage {
         // It is hashed first, because the writes of all documents would otherwise wait for that.
         String id = blob.id();
         Writes.Action write = () -> {
-            if (!attachment || !committer.putExternal(ExternalBlobs.of(store), key, blob)) {
+            if (!attachment || !committer.putExternal(store.externalBlobs(), key, blob)) {
                 writes.make(new StoreWrite.Put(key, List.of(blob)));
             }
         };

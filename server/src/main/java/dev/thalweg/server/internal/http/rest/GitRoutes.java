@@ -23,7 +23,7 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.storage.GitBlob;
@@ -78,14 +78,14 @@ public final class GitRoutes {
     /* The maximum length of the messages that are sent with a summary, in characters. */
     private static final int FIRST_MESSAGES = 1024 * 1024;
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final Writes writes;
     private final SummaryRoutes summaries;
     private final DocumentStorage documents;
     private final Openings openings;
     private final int maxAttachment;
 
-    GitRoutes(DocumentStore store, Writes writes, DocumentStorage documents, int maxAttachment) {
+    GitRoutes(ServerStore store, Writes writes, DocumentStorage documents, int maxAttachment) {
         this.maxAttachment = maxAttachment;
         this.store = store;
         this.writes = writes;
@@ -133,7 +133,7 @@ public final class GitRoutes {
         String id = call.parameter("sha");
         documents.limits().require(key, call.claims().scopes(), id);
         ObjectInfo info = store.objectInfo(key, id);
-        if (info != null && call.reserved() == 0 && ExternalBlobs.of(store).isExternal(key, id)) {
+        if (info != null && call.reserved() == 0 && store.externalBlobs().isExternal(key, id)) {
             throw new MemoryNeeded((long) info.size() * factor, true);
         }
         requireMemory(info == null ? 0 : info.size(), factor, call.reserved());

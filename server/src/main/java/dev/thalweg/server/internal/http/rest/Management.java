@@ -21,8 +21,8 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.Feeds;
-import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.LostDocuments;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +103,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         return after == null || after.isEmpty() ? "" : checked("after", after);
     }
 
-    private DocumentStore store() {
+    private ServerStore store() {
         return index.store();
     }
 
@@ -212,9 +212,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         if (managed().header(key) != null || index.hasLocalFirst(key) || !LostDocuments.of(managed(), key).isEmpty()) {
             var _ = delete(key);
         }
-        if (store() instanceof LogRewrite.Store files) {
-            files.overwriteJournals();
-        }
+        store().overwriteJournals();
         return history.erasures().purge(Stream.concat(Stream.of(key), beside.stream()).toList(), JsonObject.EMPTY);
     }
 
@@ -223,10 +221,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
     }
 
     private ManagedStore managed() throws Refusal {
-        if (store() instanceof ManagedStore managed) {
-            return managed;
-        }
-        throw new Refusal(501, "The store of this service cannot list or delete its documents");
+        return store().managed(Refusal::new);
     }
 
     private JsonObject list(String tenant, String after, int limit) throws Refusal, StoreException, IOException {
@@ -258,10 +253,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
     }
 
     private Feeds feeds() throws Refusal {
-        if (store() instanceof Feeds.Store store) {
-            return store.feeds();
-        }
-        throw new Refusal(501, "The store of this service has no feeds");
+        return store().feeds(Refusal::new);
     }
 
     private JsonObject poll(String tenant, String name, JsonObject body)

@@ -27,6 +27,7 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
@@ -63,7 +64,7 @@ public final class RestRoutes {
     /* The delay after which clients try again while the store is not available. */
     private static final int RETRY_SECONDS = 5;
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final DocumentStorage documents;
     private final RestAccess access;
     private final GitRoutes git;
@@ -75,7 +76,7 @@ public final class RestRoutes {
      * @param leveeResponses whether scripts with a {@code Bearer} token receive messages as from Levee
      * @param maxAttachment bytes of the largest attachment in a request
      */
-    public RestRoutes(DocumentStore store, Committer committer, RestAccess access, DocumentStorage documents,
+    public RestRoutes(ServerStore store, Committer committer, RestAccess access, DocumentStorage documents,
             boolean leveeResponses, @Nullable Authority authority, int maxAttachment) {
         this.authority = authority;
         this.leveeResponses = leveeResponses;
@@ -100,7 +101,7 @@ public final class RestRoutes {
 
     /** Returns whether the body of a request goes to the bucket of attachments. */
     public boolean uploadsToBucket(RestRequest request) {
-        return ExternalBlobs.of(store).hasBucket() && request.isBinaryUpload();
+        return store.externalBlobs().hasBucket() && request.isBinaryUpload();
     }
 
     /** Returns the threads for a request that would occupy one of the usual threads for too long, or else null. */
@@ -211,7 +212,7 @@ public final class RestRoutes {
                             : new SummaryTreeJson.Parts(WholeSummary.read(summary), initialState(body));
             documents.create(key, parts.content(), parts.state(), author);
         } else {
-            if (call.reserved() == 0 && ExternalBlobs.of(store).hasBucket()) {
+            if (call.reserved() == 0 && store.externalBlobs().hasBucket()) {
                 // The bucket copies the attachments itself, so this only changes the thread.
                 throw new MemoryNeeded(1, true);
             }

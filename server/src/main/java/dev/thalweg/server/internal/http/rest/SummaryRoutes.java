@@ -7,8 +7,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
@@ -34,10 +34,10 @@ final class SummaryRoutes {
     /* Blobs up to this total size in bytes are part of a response. Drivers request others one by one. */
     private static final int MAX_BLOBS = 16 * 1024 * 1024;
 
-    private final DocumentStore store;
+    private final ServerStore store;
     private final DocumentStorage documents;
 
-    SummaryRoutes(DocumentStore store, DocumentStorage documents) {
+    SummaryRoutes(ServerStore store, DocumentStorage documents) {
         this.store = store;
         this.documents = documents;
     }

@@ -21,6 +21,7 @@ import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.MemoryStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Random;
@@ -71,7 +72,8 @@ class ScannedBlocksTest {
 
     @SuppressWarnings("unchecked")
     private HistorySource<StoreException> source(int permitted) throws StoreException {
-        StoredHistory stored = new StoredHistory(store, KEY, store.header(KEY), new SummaryChains(store), permitted);
+        StoredHistory stored = new StoredHistory(store, KEY, store.header(KEY),
+                new SummaryChains(ServerStore.of(store)), permitted);
         return (HistorySource<StoreException>) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {HistorySource.class}, (proxy, method, arguments) -> {
                     Object result = method.invoke(stored, arguments);

@@ -6,6 +6,7 @@ import dev.thalweg.history.internal.HistorySource.Base;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.MemoryStore;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StagedObjects;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.ProtocolState;
@@ -22,7 +23,7 @@ class SummaryChainsTest {
     private static final DocumentKey PLAN = new DocumentKey("acme", "plan");
 
     private final MemoryStore store = new MemoryStore();
-    private final SummaryChains chains = new SummaryChains(store);
+    private final SummaryChains chains = new SummaryChains(ServerStore.of(store));
     private final List<Base> summaries = new ArrayList<>();
     private final List<String> trees = new ArrayList<>();
 

@@ -16,6 +16,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectNames;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.server.storage.internal.StoredLock;
 import dev.thalweg.server.storage.internal.TransactionalStore;
 import dev.thalweg.storage.GitCommit;
@@ -99,7 +100,8 @@ public final class ExportReader {
         }
         ExportReader made = new ExportReader(input, name, last);
         try {
-            if (store instanceof TransactionalStore transactional) {
+            TransactionalStore transactional = ServerStore.of(store).transactions();
+            if (transactional != null) {
                 transactional.atomically(made::run);
             } else {
                 made.runOrDelete(store);

@@ -17,7 +17,7 @@ import dev.thalweg.server.internal.http.rest.GitRoutes;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -223,7 +223,8 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
         try (BufferedReader text = new BufferedReader(
                 new InputStreamReader(zip.getInputStream(entry), StandardCharsets.UTF_8))) {
             ExportReader.read(store, text, key);
-            ExternalBlobs.of(store).moveLater(store, key);
+            ServerStore wrapped = ServerStore.of(store);
+            wrapped.externalBlobs().moveLater(wrapped, key);
         } catch (AlreadyImportedException e) {
             // An interrupted import is being repeated.
             return;

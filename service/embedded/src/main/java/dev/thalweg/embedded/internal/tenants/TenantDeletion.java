@@ -8,7 +8,7 @@ import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.FollowedStream;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -94,7 +94,7 @@ public final class TenantDeletion implements AutoCloseable {
             } while (deleteDocuments(tenant));
             if (continues(tenant)) {
                 // The log and the health tell of versions that remain.
-                var _ = ExternalBlobs.of(parts.store()).purge(tenant.id(), null);
+                var _ = ServerStore.of(parts.store()).externalBlobs().purge(tenant.id(), null);
                 deleteNames(tenant.id());
             }
             if (continues(tenant)) {

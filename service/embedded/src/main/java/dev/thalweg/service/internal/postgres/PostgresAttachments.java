@@ -5,10 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.AttachmentStore;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.DocumentStore;
-import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ServerStore;
 import dev.thalweg.service.internal.postgres.AttachmentKeys.Location;
 import dev.thalweg.storage.GitBlob;
 import java.io.InputStream;
@@ -207,12 +206,12 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
     }
 
     @Override
-    public void moveLater(DocumentStore store, DocumentKey document) {
-        if (bucket != null && store instanceof ManagedStore managed) {
+    public void moveLater(ServerStore store, DocumentKey document) {
+        if (bucket != null) {
             mover.execute(() -> {
                 try {
                     if (keys.takesUploads()) {
-                        new MoveToBucket(managed, this).run(document, size -> {}, id -> {});
+                        new MoveToBucket(store.managed(), this).run(document, size -> {}, id -> {});
                     }
                 } catch (StoreException e) {
                     LOG.log(System.Logger.Level.WARNING, "Attachments of {0} stay in the database: {1}", document,

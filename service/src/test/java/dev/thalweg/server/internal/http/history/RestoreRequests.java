@@ -12,6 +12,7 @@ import dev.thalweg.server.internal.session.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ServerStore;
 
 /** Lets the simulation run a restore without the thread that {@link Restores} starts for it. */
 public final class RestoreRequests {
@@ -21,7 +22,8 @@ public final class RestoreRequests {
     public static Restorer.Request of(Replicas replicas, DocumentKey key, int point)
             throws StoreException, ProtocolException, HistoryException {
         DocumentStore store = replicas.store();
-        StoredHistory source = new StoredHistory(store, key, store.header(key), new SummaryChains(store), 0);
+        StoredHistory source = new StoredHistory(store, key, store.header(key),
+                new SummaryChains(ServerStore.of(store)), 0);
         return replicas.loads().<Restorer.Request, HistoryException>run(Loads.Purpose.HISTORY, key, load -> {
             source.readFor(load);
             return new HistoryReplicas<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes())
