@@ -400,7 +400,7 @@ public final class ReplicaNode implements AutoCloseable {
             }
         }
         ReplicatedEntity.open(behaviour, new ReplicatedEntity.Parameters(id, topics.topic(ENTITY + id), membership,
-                strict.timers(), strict.ids(), journal, EntityOptions.DEFAULT, log::report), checked,
+                strict.timers(), strict.ids(), journal, EntityOptions.DEFAULT, checked.attachTo(log::report)),
                 Outcome.then(opened, entity -> opened.succeeded(new EntityKind.Held<>(entity, entity::close))));
     }
 

@@ -3,7 +3,7 @@ package dev.thalweg.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.string.SequenceInterval;
 import dev.thalweg.dds.tree.TreeContent;

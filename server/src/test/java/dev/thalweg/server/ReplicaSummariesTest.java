@@ -21,6 +21,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.platform.Outcome;
@@ -307,7 +308,7 @@ class ReplicaSummariesTest {
             public DocumentService open(String id) {
                 DocumentService document = real.open(id);
                 return (DocumentService) Proxy.newProxyInstance(getClass().getClassLoader(),
-                        new Class<?>[] {DocumentService.class}, (proxy, method, arguments) -> {
+                        new Class<?>[] {HistoryService.class}, (proxy, method, arguments) -> {
                             requests.add(method.getName());
                             if (method.getName().equals("uploadSummary")) {
                                 arguments[0] = fault.apply((SummaryNode.Tree) arguments[0]);

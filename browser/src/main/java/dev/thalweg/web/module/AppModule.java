@@ -32,7 +32,7 @@ public final class AppModule {
 
     /** See {@link FullModule#duplicate}. */
     @JSExport
-    public static Object duplicate(JsClient client, JSObject id, JSObject schema, JSObject options) {
+    static Object duplicate(JsClient client, JSObject id, JSObject schema, JSObject options) {
         return client.duplicate(id, schema, options);
     }
 

@@ -1,6 +1,5 @@
 package dev.thalweg.web.module;
 
-import dev.thalweg.text.internal.AbstractText;
 import dev.thalweg.web.module.internal.JsCollaborativeText;
 import dev.thalweg.web.module.internal.JsInsecureTokens;
 import dev.thalweg.web.module.internal.JsTextUndo;
@@ -26,9 +25,4 @@ import org.teavm.jso.JSExportClasses;
     JsSigningKey.class, JsSignedReplica.class, JsSignedText.class, JsTesting.class})
 public final class LocalModule {
     private LocalModule() {}
-
-    /** Returns a text as an instance of the JavaScript class {@code CollaborativeText}, for the demo. Not API. */
-    public static Object export(AbstractText text) {
-        return new JsCollaborativeText(text);
-    }
 }

@@ -77,8 +77,8 @@ public final class BrowserTimers implements Timers, WakeUps {
     private static native void afterMicrotasks(TimerHandler task);
 
     @Override
-    public Subscription onWakeUp(WakeUps.Listener listener) {
-        JSObject watch = outsideZone(BrowserTimers::watch, listener::wokeUp);
+    public Subscription onWakeUp(Runnable listener) {
+        JSObject watch = outsideZone(BrowserTimers::watch, listener::run);
         return () -> abort(watch);
     }
 

@@ -1,5 +1,6 @@
 package dev.thalweg.platform;
 
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.platform.internal.Reason;
 import org.jspecify.annotations.Nullable;
@@ -11,13 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param message          what was attempted and what went wrong, for humans
  * @param retryable        whether the same request may succeed later
  * @param retryAfterMillis the minimum delay before a retry, 0 if the peer did not specify one
- * @param reason           the cause that the message names, or null. It is not API, and {@link #equals} ignores it
+ * @param details          what {@link #key} and {@link #field} read, or an empty object. Its members can change with any
+ *                         release, and {@link #equals} ignores it
  */
-public record Failure(int code, String message, boolean retryable, double retryAfterMillis,
-        @Nullable Reason reason) {
+public record Failure(int code, String message, boolean retryable, double retryAfterMillis, JsonObject details) {
     /** Creates a failure without a key. */
     public Failure(int code, String message, boolean retryable, double retryAfterMillis) {
-        this(code, message, retryable, retryAfterMillis, null);
+        this(code, message, retryable, retryAfterMillis, JsonObject.EMPTY);
     }
 
     /** Creates a failure that a retry cannot resolve. */
@@ -30,24 +31,16 @@ public record Failure(int code, String message, boolean retryable, double retryA
         return new Failure(code, message, true, 0);
     }
 
-    /** Not API. */
-    public static Failure permanent(int code, Reason reason) {
-        return new Failure(code, reason.sentence(), false, 0, reason);
-    }
-
-    /** Not API. */
-    public static Failure temporary(int code, Reason reason) {
-        return new Failure(code, reason.sentence(), true, 0, reason);
-    }
-
     /** Returns the name of the elements' text for the cause, such as {@code reasonStorageFull}, or null. */
     public @Nullable String key() {
+        Reason reason = Reason.in(this);
         String key = reason == null ? null : reason.key();
         return key == null && code == 429 ? Reason.quotaIn(message) : key;
     }
 
     /** Returns the field at which a rule or a link has rejected a restore, or null. */
     public @Nullable String field() {
+        Reason reason = Reason.in(this);
         return reason != null && reason.labels().get("field") instanceof JsonString field ? field.value() : null;
     }
 

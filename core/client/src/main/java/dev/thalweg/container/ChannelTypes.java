@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The channel types that a program supports. They are listed explicitly, so that browser programs do not contain the
  * others.
  */
-public final class ChannelTypes {
+public final class ChannelTypes extends IdCompressor.Source {
     private final Map<String, ChannelType<?>> types;
     private final Supplier<@Nullable IdCompressor> ids;
 
@@ -59,8 +59,8 @@ public final class ChannelTypes {
         return new ChannelTypes(all, ids);
     }
 
-    /** Returns a new ID compressor, or null if the program has none. */
-    public @Nullable IdCompressor ids() {
+    @Override
+    protected @Nullable IdCompressor newCompressor() {
         return ids.get();
     }
 

@@ -3,6 +3,7 @@ package dev.thalweg.undo;
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.directory.internal.DirectoryOperation;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.KeyedOperation;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.undo.UndoOutcome.Reason;
@@ -148,7 +149,7 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         if (operation instanceof DirectoryOperation.Set set) {
             requireHistory(location(set.path(), set.key()));
         } else if (operation instanceof DirectoryOperation.CreateSubDirectory create) {
-            channel.driver().afterThisMessage(() -> {
+            ChannelDriver.of(channel).afterThisMessage(() -> {
                 Directory above = root.getWorkingDirectory(create.path());
                 if (!closed && above != null && !above.hasSubDirectory(create.name())) {
                     perform(new PendingEdit(), () -> above.createSubDirectory(create.name()));

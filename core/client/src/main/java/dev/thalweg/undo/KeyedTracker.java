@@ -1,7 +1,7 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -440,7 +440,7 @@ abstract class KeyedTracker<O> extends Tracker<O> {
         if (history.pending == 0 && maySend && !Objects.equals(read(history.location), history.top.value)) {
             history.repairs++;
             history.references++;
-            channel.driver().afterThisMessage(() -> {
+            ChannelDriver.of(channel).afterThisMessage(() -> {
                 history.references--;
                 if (!closed && history.pending == 0 && unavailable(history.location) == null) {
                     writeTop(history, null, null);

@@ -1,6 +1,6 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.map.internal.MapOperation;
 import dev.thalweg.json.JsonValue;

@@ -1,5 +1,6 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.matrix.MatrixOperation;
 import dev.thalweg.dds.matrix.Revertible;
 import dev.thalweg.dds.matrix.SharedMatrix;
@@ -26,7 +27,7 @@ final class MatrixTracker extends Tracker<MatrixOperation> {
 
     private final class MatrixPart extends RevertiblePart<Revertible> {
         MatrixPart(Revertible first) {
-            super(MatrixTracker.this, "cells", first, Revertible::undoable, Revertible::discard);
+            super(MatrixTracker.this, "cells", first, Undoable::of, Revertible::discard);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.string.Revertible;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.StringOperation;
@@ -60,7 +61,7 @@ final class StringTracker extends Tracker<StringOperation> implements DocumentUn
 
     private final class StringPart extends RevertiblePart<Revertible> {
         StringPart(Revertible first) {
-            super(StringTracker.this, "text", first, Revertible::undoable, Revertible::discard);
+            super(StringTracker.this, "text", first, Undoable::of, Revertible::discard);
         }
 
         @Override

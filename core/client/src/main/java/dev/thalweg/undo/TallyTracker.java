@@ -1,5 +1,6 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.ormap.internal.OrMapOperation;
 import dev.thalweg.undo.UndoOutcome.Reason;
@@ -171,7 +172,7 @@ final class TallyTracker extends Tracker<OrMapOperation> {
         if (operation instanceof OrMapOperation.Remove && state.pendingRestores > 0 && first
                 && present(operation.key())) {
             String key = operation.key();
-            channel.driver().afterThisMessage(() -> perform(new PendingEdit(), () -> map.remove(key)));
+            ChannelDriver.of(channel).afterThisMessage(() -> perform(new PendingEdit(), () -> map.remove(key)));
         }
     }
 

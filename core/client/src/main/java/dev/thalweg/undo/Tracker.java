@@ -1,7 +1,7 @@
 package dev.thalweg.undo;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.OperationObserver;
 import dev.thalweg.dds.internal.Restores;

@@ -1,10 +1,13 @@
 package dev.thalweg.undo;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.OperationObserver;
+import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeCommit;
 import dev.thalweg.dds.tree.TreeEvent;
+import dev.thalweg.dds.tree.internal.Commit;
 import dev.thalweg.dds.tree.internal.Compaction;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.undo.UndoOutcome.Reason;
@@ -36,7 +39,7 @@ final class TreeTracker extends Tracker<ChannelOperation> {
     }
 
     Subscription start() {
-        Subscription rollbacks = tree.driver().observe(new Rollbacks());
+        Subscription rollbacks = ChannelDriver.observe(tree, new Rollbacks());
         Subscription commits = tree.subscribe(event -> {
             if (event instanceof TreeEvent.Committed committed && committed.commit().revertible()
                     && !committed.commit().offStack()) {
@@ -92,7 +95,7 @@ final class TreeTracker extends Tracker<ChannelOperation> {
                 compacted = step;
             }
             if (step.compacts && !next.part.isWithdrawn()
-                    && !compaction.add(next.part.last.unshared(), next.part, step::supersede)) {
+                    && !compaction.add(Commit.unshared(next.part.last), next.part, step::supersede)) {
                 return;
             }
             uncompacted.removeFirst();
@@ -135,7 +138,7 @@ final class TreeTracker extends Tracker<ChannelOperation> {
         private boolean overwritten;
 
         TreePart(TreeCommit first) {
-            super(TreeTracker.this, "nodes", first, TreeCommit::undoable, TreeCommit::release);
+            super(TreeTracker.this, "nodes", first, Undoable::of, TreeCommit::release);
         }
 
         @Override

@@ -7,6 +7,7 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
@@ -146,14 +147,7 @@ public final class UndoRedoStackManager {
 
     private Subscription track(SharedString string, boolean withEditors) {
         StringTracker tracker = new StringTracker(this, string, withEditors);
-        return tracked(tracker, () -> {
-            Subscription observing = string.driver().observe(tracker);
-            string.shareUndo(tracker);
-            return () -> {
-                observing.cancel();
-                string.shareUndo(null);
-            };
-        });
+        return tracked(tracker, () -> ChannelDriver.observe(string, tracker));
     }
 
     /**
@@ -549,7 +543,7 @@ public final class UndoRedoStackManager {
     }
 
     private static <O> Subscription tracked(Tracker<O> tracker) {
-        return tracked(tracker, () -> tracker.channel.driver().observe(tracker));
+        return tracked(tracker, () -> ChannelDriver.observe(tracker.channel, tracker));
     }
 
     private static Subscription tracked(Tracker<?> tracker, Supplier<Subscription> start) {

@@ -2,7 +2,7 @@ package dev.thalweg.container;
 
 import static dev.thalweg.container.LateDocument.string;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.FieldSchema;

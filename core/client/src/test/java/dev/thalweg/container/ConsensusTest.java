@@ -3,6 +3,7 @@ package dev.thalweg.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.queue.AcquireOutcome;
 import dev.thalweg.dds.queue.Acquisition;
 import dev.thalweg.dds.queue.CompleteOutcome;
@@ -41,8 +42,8 @@ class ConsensusTest {
             assertThat(peer.container.dirty()).isFalse();
             assertThat(peer.container.quarantined()).isEmpty();
             assertThat(peer.events(ContainerEvent.ListenerFailed.class)).isEmpty();
-            registers(peer).driver().check();
-            queue(peer).driver().check();
+            ChannelDriver.of(registers(peer)).check();
+            ChannelDriver.of(queue(peer)).check();
         }
     }
 

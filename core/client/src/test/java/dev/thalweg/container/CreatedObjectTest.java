@@ -4,8 +4,8 @@ import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.SharedTree;

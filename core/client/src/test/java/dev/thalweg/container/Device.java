@@ -8,6 +8,7 @@ import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.internal.DocumentUrl;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.loopback.internal.LoopbackLink;
 import dev.thalweg.platform.Failure;
@@ -146,8 +147,9 @@ public final class Device {
         }
 
         private <T> T refusingBlobs(Class<T> type, T target) {
+            Class<?>[] types = {target instanceof HistoryService ? HistoryService.class : type};
             return type
-                    .cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
+                    .cast(Proxy.newProxyInstance(type.getClassLoader(), types, (self, method, args) -> {
                         Failure refusal = method.getName().equals("createBlob") && !link.isCut()
                                 ? refusedBlobs.get(((byte[]) args[0]).length)
                                 : null;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Device.Program;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
@@ -65,7 +66,7 @@ class LargeUndoTest {
                     .hasMessageContaining("the limit is 33554432");
             assertThat(grid(ada).rowCount()).isZero();
             assertThat(ada.dirty()).isFalse();
-            grid(ada).driver().check();
+            ChannelDriver.of(grid(ada)).check();
         }
         // Fewer cells return once another user has removed some columns.
         Container bob = rig.join().container;

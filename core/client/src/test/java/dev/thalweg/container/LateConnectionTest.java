@@ -6,6 +6,7 @@ import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.loopback.internal.LoopbackLink;
@@ -33,7 +34,7 @@ class LateConnectionTest {
             public DocumentService open(String documentId) {
                 DocumentService service = link.open(documentId);
                 return (DocumentService) Proxy.newProxyInstance(getClass().getClassLoader(),
-                        new Class<?>[] {DocumentService.class}, (proxy, method, arguments) -> {
+                        new Class<?>[] {HistoryService.class}, (proxy, method, arguments) -> {
                             requests.add(method.getName());
                             return method.invoke(service, arguments);
                         });

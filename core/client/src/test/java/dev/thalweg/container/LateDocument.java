@@ -1,9 +1,9 @@
 package dev.thalweg.container;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.container.internal.ContainerRuntime;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
@@ -271,7 +271,7 @@ class OfflineTreeTest {
         // Reads between some tasks make the tree show her view again. Some seeds also lose the connection there.
         whileEncoding(() -> {
             if (tasks[0] % 3 < seed % 4) {
-                tree(ada).driver().check();
+                ChannelDriver.of(tree(ada)).check();
             }
             if (++tasks[0] == 3 && seed % 2 == 1) {
                 ada.container.disconnect();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
@@ -168,7 +169,7 @@ class RandomTreeTest {
         void check() {
             assertThat(peer.container.quarantined()).isEmpty();
             assertThat(peer.container.disposed()).isFalse();
-            tree.driver().check();
+            ChannelDriver.of(tree).check();
             if (mirror != null) {
                 for (TreeNode node : nodes()) {
                     assertThat(node.children()).isEqualTo(mirror.computeIfAbsent(node, TreeNode::children));

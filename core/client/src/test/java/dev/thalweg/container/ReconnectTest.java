@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.directory.internal.DirectoryOperation;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.OperationObserver;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
@@ -180,7 +181,7 @@ class ReconnectTest {
         tree.set("k", JsonValue.of(1));
         theirs.deleteSubDirectory("gone");
         trees.service.settle();
-        tree.driver().observe(new OperationObserver<>() {
+        ChannelDriver.observe(tree, new OperationObserver<>() {
             @Override
             public void making(DirectoryOperation operation) {}
 
@@ -192,7 +193,7 @@ class ReconnectTest {
 
             @Override
             public void dropped(DirectoryOperation operation) {
-                tree.driver().afterThisMessage(() -> tree.set("k", JsonValue.of(2)));
+                ChannelDriver.of(tree).afterThisMessage(() -> tree.set("k", JsonValue.of(2)));
             }
         });
         b.link.restore();

@@ -5,6 +5,7 @@ import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
@@ -53,7 +54,7 @@ public final class RejectingFront {
     }
 
     private DocumentService document(DocumentService document) {
-        return proxy(DocumentService.class, (method, args) -> method.getName().equals("connect")
+        return proxy(HistoryService.class, (method, args) -> method.getName().equals("connect")
                 ? connect(document, (ConnectionRequest) args[0], (DeltaListener) args[1])
                 : method.invoke(document, args));
     }

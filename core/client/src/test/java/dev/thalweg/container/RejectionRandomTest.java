@@ -11,6 +11,7 @@ import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.gcounter.SharedGCounter;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.SharedOrMap;
@@ -235,7 +236,7 @@ class RejectionRandomTest {
             assertThat(container.connectionState()).isEqualTo(ConnectionState.CONNECTED);
             assertThat(container.dirty()).isFalse();
             container.initialObjects().forEach((key, object) -> {
-                object.driver().check();
+                ChannelDriver.of(object).check();
                 assertThat(container.pendingCount(object)).as(key).isZero();
                 assertThat(object.snapshot()).as(key).isEqualTo(result.initialObjects().get(key).snapshot());
             });

@@ -9,6 +9,7 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
@@ -358,7 +359,7 @@ class RejectionRunTest {
     }
 
     private static List<JsonValue> snapshots(Container container) {
-        container.initialObjects().values().forEach(object -> object.driver().check());
+        container.initialObjects().values().forEach(object -> ChannelDriver.of(object).check());
         return container.initialObjects().values().stream().map(object -> object.snapshot()).toList();
     }
 

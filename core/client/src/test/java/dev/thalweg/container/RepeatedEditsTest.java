@@ -11,7 +11,7 @@ import dev.thalweg.container.internal.edits.StoredOperation;
 import dev.thalweg.container.internal.format.BatchIds;
 import dev.thalweg.container.internal.work.StoredBatch;
 import dev.thalweg.container.internal.work.StoredCopy;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.SharedMatrix;

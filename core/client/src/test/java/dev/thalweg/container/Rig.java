@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.counter.SharedCounter;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
@@ -272,8 +273,8 @@ public final class Rig {
             assertThat(peer.sandbags().snapshot()).isEqualTo(peers[0].sandbags().snapshot());
             assertThat(peer.container.pendingCount()).isZero();
             assertThat(peer.container.dirty()).isFalse();
-            peer.gauges().driver().check();
-            peer.sandbags().driver().check();
+            ChannelDriver.of(peer.gauges()).check();
+            ChannelDriver.of(peer.sandbags()).check();
         }
     }
 }

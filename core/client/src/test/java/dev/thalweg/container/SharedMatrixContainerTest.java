@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.container.internal.versions.DocumentVersions;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.matrix.MatrixEvent;
 import dev.thalweg.dds.matrix.SharedMatrix;
@@ -70,7 +71,7 @@ class SharedMatrixContainerTest {
         assertThat(text(hers)).isEqualTo(text);
         assertThat(his.snapshot()).isEqualTo(hers.snapshot());
         assertThat(ada.container.quarantined()).isEmpty();
-        hers.driver().check();
+        ChannelDriver.of(hers).check();
     }
 
     private UndoRedoStackManager undoFor(String text) {

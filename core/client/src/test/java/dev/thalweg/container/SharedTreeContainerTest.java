@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
@@ -346,7 +347,7 @@ class SharedTreeContainerTest {
                 + "'ids':{'firstGenCount':1,'count':1,'requestedClusterSize':512}}}").replace('\'', '"'), null);
         send(commit(7, "[{'count':1,'effect':{'remove':{'id':0}}}]", ",'customMetadata':{'m':{'why':'tidy'}}"));
         summarize().get();
-        SummaryNode.Tree loaded = tree(rig.join()).driver().summarize();
+        SummaryNode.Tree loaded = ChannelDriver.of(tree(rig.join())).summarize();
         assertThat(loaded.tree("indexes").tree("EditManager").requireText("String", "summary"))
                 .contains("\"customMetadata\":{\"m\":{\"why\":\"tidy\"}}").endsWith("\"version\":7}");
     }
@@ -373,7 +374,7 @@ class SharedTreeContainerTest {
     @Test
     void aSummaryWithUnknownCommitsCanBeReadButNotEdited() throws ProtocolException {
         start("['a']");
-        Map<String, SummaryNode> indexes = new HashMap<>(hers.driver().summarize().tree("indexes").entries());
+        Map<String, SummaryNode> indexes = new HashMap<>(ChannelDriver.of(hers).summarize().tree("indexes").entries());
         indexes.put("EditManager", new SummaryBuilder().text("String", "{\"version\":9}").build());
         SharedTree loaded = SharedTree.TYPE.load("tree", "reader",
                 new SummaryBuilder().put("indexes", new SummaryNode.Tree(indexes)).build());
@@ -401,6 +402,6 @@ class SharedTreeContainerTest {
         expected.add(0, expected.remove(1500));
         assertSettlesAs("[" + String.join(",", expected) + "]");
         assertThat(rig.operations().get(rig.operations().size() - 1).contents().text()).hasSizeLessThan(1000);
-        his.driver().check();
+        ChannelDriver.of(his).check();
     }
 }

@@ -12,6 +12,7 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.gcounter.SharedGCounter;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.pncounter.SharedPnCounter;
 import dev.thalweg.dds.string.SharedString;
@@ -159,7 +160,7 @@ class StoredRandomTest {
                 assertThat(container.connectionState()).isEqualTo(ConnectionState.CONNECTED);
                 assertThat(container.dirty()).isFalse();
                 container.initialObjects().forEach((key, object) -> {
-                    object.driver().check();
+                    ChannelDriver.of(object).check();
                     assertThat(object.snapshot()).as(key).isEqualTo(result.initialObjects().get(key).snapshot());
                 });
             }

@@ -3,6 +3,7 @@ package dev.thalweg.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Rig.Peer;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.pact.PactOutcome;
 import dev.thalweg.dds.tasks.TaskManager;
@@ -72,7 +73,7 @@ class TasksAndPactsTest {
         assertThat(tasks(rig.join()).snapshot()).isEqualTo(tasks(a).snapshot());
         assertThat(outcomes).containsExactly(new TaskOutcome.Assigned());
         assertThat(a.container.pendingCount()).isZero();
-        tasks(a).driver().check();
+        ChannelDriver.of(tasks(a)).check();
     }
 
     @Test
@@ -133,7 +134,7 @@ class TasksAndPactsTest {
         assertThat(pacts(a).get("key")).isEqualTo(JsonValue.of("slow"));
         back(b);
         assertThat(pacts(b).snapshot()).isEqualTo(pacts(a).snapshot());
-        pacts(b).driver().check();
+        ChannelDriver.of(pacts(b)).check();
     }
 
     @Test

@@ -234,7 +234,7 @@ class UnsentWorkTest {
 
     @Test
     void aBlobIsUploadedSoonAfterItsTenantHasFreedSpace() {
-        device.refusedBlobs.put(3, Failure.temporary(429, Reasons.storageFull("north", 9, 10, 2)));
+        device.refusedBlobs.put(3, Reasons.storageFull("north", 9, 10, 2).temporary(429));
         Handle blob = attachOffline(3);
         first.link.restore();
         rig.service.advance(600_000);

@@ -9,6 +9,7 @@ import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
@@ -102,7 +103,7 @@ class UndoMixedRandomTest {
                     assertThat(client.sums.count(key)).as("sum of " + key).isEqualTo(due.getOrDefault(key, 0L));
                 }
                 for (int i = 0; i < client.all.size(); i++) {
-                    client.all.get(i).driver().check();
+                    ChannelDriver.of(client.all.get(i)).check();
                     assertThat(client.all.get(i).snapshot()).isEqualTo(clients.get(0).all.get(i).snapshot());
                 }
             }

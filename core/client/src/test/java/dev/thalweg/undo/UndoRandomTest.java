@@ -2,6 +2,7 @@ package dev.thalweg.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.OperationObserver;
 import dev.thalweg.dds.internal.WithdrawalObserver;
 import dev.thalweg.json.JsonValue;
@@ -204,7 +205,7 @@ class UndoRandomTest {
         void finish() {
             simulation.reconnectAll();
             for (Client<?> client : clients) {
-                client.it.object().driver().check();
+                ChannelDriver.of(client.it.object()).check();
                 assertThat(client.it.seen()).as("replicas").isEqualTo(clients.get(0).it.seen());
             }
             if (mode != Mode.BY_STAMPS) {
@@ -301,7 +302,7 @@ class UndoRandomTest {
                 this.it = it;
                 this.manager = new UndoRedoStackManager(client.container);
                 this.tracker = it.tracker(manager);
-                it.object().driver().observe(this);
+                ChannelDriver.observe(it.object(), this);
                 it.subscribe((place, local) -> {
                     if (local) {
                         theirs.remove(place);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -68,7 +69,7 @@ class UndoneDeletionRandomTest {
     private static JsonValue seen(List<SharedDirectory> roots) {
         JsonValue seen = roots.get(0).snapshot();
         for (SharedDirectory root : roots) {
-            root.driver().check();
+            ChannelDriver.of(root).check();
             assertThat(root.snapshot()).isEqualTo(seen);
         }
         return seen;

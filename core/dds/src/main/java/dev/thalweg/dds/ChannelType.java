@@ -1,6 +1,5 @@
 package dev.thalweg.dds;
 
-import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
 import java.util.function.BiFunction;
@@ -58,20 +57,6 @@ public interface ChannelType<C extends SharedObject<?, ?>> {
      * @throws ProtocolException if the summary is invalid
      */
     C load(String id, String replica, SummaryNode.Tree summary) throws ProtocolException;
-
-    /** Creates an empty channel in a container. Only for the types of this library that need compressed ids. */
-    default C create(String id, String replica, DocumentIds ids) {
-        return create(id, replica);
-    }
-
-    /**
-     * Loads a channel in a container. Only for the types of this library that need compressed ids.
-     *
-     * @throws ProtocolException if the summary is invalid
-     */
-    default C load(String id, String replica, SummaryNode.Tree summary, DocumentIds ids) throws ProtocolException {
-        return load(id, replica, summary);
-    }
 
     /**
      * Loads a channel from its summary; see {@link ChannelType#load}.

@@ -1,5 +1,6 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.OperationContext;
@@ -43,7 +44,7 @@ public final class RecordingHost implements ChannelHost, Roster {
     /** Sequences the oldest pending operation. */
     public void acknowledge(SharedObject<?, ?> channel) throws Exception {
         ChannelOperation operation = pending.removeFirst();
-        channel.process(operation.toJson(), context(SELF), operation);
+        ChannelDriver.of(channel).process(operation.toJson(), context(SELF), operation);
     }
 
     /** Sequences an operation of another client. */
@@ -53,12 +54,12 @@ public final class RecordingHost implements ChannelHost, Roster {
 
     /** Sequences an operation of a client. */
     public void remote(SharedObject<?, ?> channel, String contents, String client) throws Exception {
-        channel.process(JsonValue.parse(contents), context(client), null);
+        ChannelDriver.of(channel).process(JsonValue.parse(contents), context(client), null);
     }
 
     /** Rolls back the newest pending operation. */
     public void rollback(SharedObject<?, ?> channel) {
-        channel.rollback(pending.removeLast());
+        ChannelDriver.of(channel).rollback(pending.removeLast());
     }
 
     /** Sequences a join. */
@@ -83,7 +84,7 @@ public final class RecordingHost implements ChannelHost, Roster {
         clientId = client;
         List<ChannelOperation> again = new ArrayList<>(pending);
         pending.clear();
-        again.forEach(channel::resubmit);
+        again.forEach(ChannelDriver.of(channel)::resubmit);
         channel.connectionChanged(true, client);
     }
 

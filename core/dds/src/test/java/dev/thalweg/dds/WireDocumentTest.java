@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.dds.claims.SharedClaims;
 import dev.thalweg.dds.gcounter.SharedGCounter;
 import dev.thalweg.dds.gset.SharedGSet;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.orset.SharedOrSet;
 import dev.thalweg.dds.pncounter.SharedPnCounter;
@@ -53,14 +54,14 @@ class WireDocumentTest {
         assertThat(headers).hasSize(1);
         SharedObject<?, ?> channel = type.create("channel", "reader");
         RecordingHost host = new RecordingHost();
-        channel.bind(host);
+        ChannelDriver.of(channel).bind(host);
         for (String operation : operations) {
             assertThat(JsonValue.parse(operation).toJson()).isEqualTo(operation);
             host.remote(channel, operation);
         }
-        assertThat(channel.driver().summarize().text("header")).isEqualTo(headers.get(0));
-        SharedObject<?, ?> loaded = type.load("channel", "other", channel.driver().summarize());
-        assertThat(loaded.driver().summarize()).isEqualTo(channel.driver().summarize());
+        assertThat(ChannelDriver.of(channel).summarize().text("header")).isEqualTo(headers.get(0));
+        SharedObject<?, ?> loaded = type.load("channel", "other", ChannelDriver.of(channel).summarize());
+        assertThat(ChannelDriver.of(loaded).summarize()).isEqualTo(ChannelDriver.of(channel).summarize());
         assertThat(loaded.snapshot()).isEqualTo(channel.snapshot());
     }
 

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.TextHost;
 import dev.thalweg.json.ProtocolException;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,7 @@ import java.util.Map;
  *
  * @param <C> the type of a change
  */
-abstract class AbstractEventDocument<C> implements EventDocument<C> {
+abstract class AbstractEventDocument<C> extends TextHost.Owner implements EventDocument<C> {
     final EventStore store;
 
     AbstractEventDocument(EventStore store) {

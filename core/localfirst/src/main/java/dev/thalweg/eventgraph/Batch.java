@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.OperationHead;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -158,13 +159,13 @@ public final class Batch {
             for (TextOperation operation : run.operations()) {
                 switch (operation) {
                     case TextOperation.Insert insert -> {
-                        batch.operation(OperationLog.INSERT, insert.position(), insert.length());
+                        batch.operation(OperationHead.INSERT, insert.position(), insert.length());
                         chars.append(insert.text());
                     }
                     case TextOperation.Delete delete ->
-                            batch.operation(OperationLog.DELETE, delete.position(), delete.length());
+                            batch.operation(OperationHead.DELETE, delete.position(), delete.length());
                     case TextOperation.Mark mark -> {
-                        batch.operation(OperationLog.MARK, chars.marks.size(), 1);
+                        batch.operation(OperationHead.MARK, chars.marks.size(), 1);
                         chars.marks.add(mark.mark());
                     }
                 }
@@ -203,7 +204,7 @@ public final class Batch {
 
     private void advance(Cursor cursor, int count) {
         cursor.done += count;
-        if (kind(cursor.at) == OperationLog.INSERT) {
+        if (kind(cursor.at) == OperationHead.INSERT) {
             cursor.text += count;
         }
         if (cursor.done == units(cursor.at)) {
@@ -216,8 +217,8 @@ public final class Batch {
     int position(int operation, int done, int count) {
         int first = operations.get(3 * operation + 1);
         return switch (kind(operation)) {
-            case OperationLog.INSERT, OperationLog.MARK -> first + done;
-            case OperationLog.DELETE -> first;
+            case OperationHead.INSERT, OperationHead.MARK -> first + done;
+            case OperationHead.DELETE -> first;
             default -> first + units(operation) - done - count;
         };
     }
@@ -232,13 +233,13 @@ public final class Batch {
         }
         visit(cursor, length(run), (operation, done, count, textFrom) -> {
             int at = position(operation, done, count);
-            if (kind(operation) == OperationLog.MARK) {
-                single.operation(OperationLog.MARK, single.inserted.marks.size(), count);
+            if (kind(operation) == OperationHead.MARK) {
+                single.operation(OperationHead.MARK, single.inserted.marks.size(), count);
                 single.inserted.marks.addAll(inserted.marks.subList(at, at + count));
                 return;
             }
             single.operation(kind(operation), at, count);
-            if (kind(operation) == OperationLog.INSERT) {
+            if (kind(operation) == OperationHead.INSERT) {
                 single.inserted.append(inserted, textFrom, count);
             }
         });

@@ -1,5 +1,7 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.OperationHead;
+import dev.thalweg.eventgraph.internal.Surrogates;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -276,16 +278,16 @@ final class CausalDelivery {
         public void accept(int operation, int done, int units, int insertedFrom) {
             int kind = batch.kind(operation);
             int position = batch.position(operation, done, units);
-            if (kind == OperationLog.MARK) {
+            if (kind == OperationHead.MARK) {
                 log.inserted().marks.addAll(batch.inserted.marks.subList(position, position + units));
                 log.mark(lv, units);
-            } else if (kind == OperationLog.INSERT) {
+            } else if (kind == OperationHead.INSERT) {
                 log.insert(lv, position, units, insertedFrom + moved);
                 if (flaw.isEmpty()) {
                     flaw = batch.inserted.flaw(insertedFrom, insertedFrom + units);
                 }
             } else {
-                log.delete(lv, position, units, kind == OperationLog.DELETE);
+                log.delete(lv, position, units, kind == OperationHead.DELETE);
             }
             lv += units;
         }

@@ -1,5 +1,8 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
+import dev.thalweg.eventgraph.internal.Surrogates;
 import dev.thalweg.json.ProtocolException;
 import java.util.Arrays;
 

@@ -2,6 +2,8 @@ package dev.thalweg.eventgraph;
 
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.bytes.internal.Ascii;
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.lz4.internal.Lz4Block;
 

@@ -1,9 +1,5 @@
 package dev.thalweg.eventgraph;
 
-import dev.thalweg.eventgraph.internal.FrameCodec;
-import dev.thalweg.json.JsonCasts;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 
 /** The kinds of documents that replicas and hubs exchange, distinguished by the operations of their events. */
@@ -59,23 +55,5 @@ public enum DocumentKind {
             }
         }
         throw new ProtocolException("unknown kind of events: " + found);
-    }
-
-    /** Returns a codec for the binary messages of a new connection. For Thalweg's own use. */
-    public FrameCodec frameCodec() {
-        return new ConnectionCodec(this);
-    }
-
-    /** Returns the number of events of an operation in JSON. */
-    int events(JsonValue json) throws ProtocolException {
-        if (this == TABLES || this == SIGNED) {
-            return 1;
-        }
-        JsonObject operation = JsonCasts.object(json, "an op");
-        return switch (operation.string("type")) {
-            case "insert" -> this == TEXT ? operation.string("text").length() : operation.array("slots").size();
-            case "delete" -> operation.integer("len", 1, EventGraph.MAX_EVENTS);
-            default -> 1;
-        };
     }
 }

@@ -1,5 +1,7 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
 import dev.thalweg.eventgraph.internal.Nesting;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.ProtocolException;
@@ -35,9 +37,6 @@ final class EventFormat {
     static final int STATE = 2;
     /** Pending runs. Only in files of a whole history, and only if there are any. */
     static final int WAITING = 5;
-    static final int SHORT_LENGTH = 7;
-    static final int NEAR = 3;
-    static final int FAR = 7;
     static final int CHAINED = 1;
     static final int CONTINUES = 2;
     /** The limits for the marks, which are one JSON array of objects, of any length. */

@@ -1,6 +1,8 @@
 package dev.thalweg.eventgraph;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.eventgraph.internal.ByteSource;
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
@@ -47,7 +49,7 @@ final class EventReader {
         batch.inserted.read(in);
         int units = 0;
         for (int i = 0; i < batch.operations(); i++) {
-            units += batch.kind(i) == OperationLog.INSERT ? batch.units(i) : 0;
+            units += batch.kind(i) == OperationHead.INSERT ? batch.units(i) : 0;
         }
         if (units != batch.inserted.length()) {
             throw new ProtocolException(units + " units are inserted, but the file has " + batch.inserted.length());
@@ -119,17 +121,6 @@ final class EventReader {
         batch.parent(batch.agent(run), batch.sequence(run) + index - starts.get(run));
     }
 
-    /** Returns the length of the operation that begins with a byte. */
-    static int readLength(int head, ByteSource in) throws ProtocolException {
-        int count = head >> 3 & 7;
-        return count > 0 ? count : in.number("a length", EventGraph.MAX_EVENTS) + EventFormat.SHORT_LENGTH + 1;
-    }
-
-    /** Returns its distance from the end of the previous operation. Call {@link #readLength} first. */
-    static int readMove(int head, ByteSource in) throws ProtocolException {
-        return (head & 7) == EventFormat.FAR ? in.signed("a position") : (head & 7) - EventFormat.NEAR;
-    }
-
     private void readOperations(int events) throws ProtocolException {
         int operations = in.number("the number of operations", in.left());
         batch.reserve(operations);
@@ -138,24 +129,24 @@ final class EventReader {
         for (int i = 0; i < operations; i++) {
             int head = in.next("an operation");
             int kind = head >> 6;
-            int count = readLength(head, in);
-            int move = readMove(head, in);
-            if (kind == OperationLog.MARK && !marks || count > left || Math.abs(move) > EventGraph.MAX_EVENTS) {
+            int count = OperationHead.readLength(head, in);
+            int move = OperationHead.readMove(head, in);
+            if (kind == OperationHead.MARK && !marks || count > left || Math.abs(move) > EventGraph.MAX_EVENTS) {
                 throw new ProtocolException("operation " + i + " of kind " + kind + " on " + count + " units, for "
                         + left + " events");
             }
-            int position = cursor + move - (kind == OperationLog.DELETE_BACKWARDS ? count : 0);
+            int position = cursor + move - (kind == OperationHead.DELETE_BACKWARDS ? count : 0);
             if (position < 0 || position > EventGraph.MAX_EVENTS) {
                 throw new ProtocolException("operation " + i + " has the invalid position " + position);
             }
-            if (kind == OperationLog.MARK) {
+            if (kind == OperationHead.MARK) {
                 batch.operation(kind, marked, count);
                 marked += count;
                 left -= count;
                 continue;
             }
             batch.operation(kind, position, count);
-            cursor = kind == OperationLog.INSERT ? position + count : position;
+            cursor = kind == OperationHead.INSERT ? position + count : position;
             left -= count;
         }
         if (left > 0) {

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.EventCounts;
 import dev.thalweg.eventgraph.internal.TableJson;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
@@ -62,22 +63,8 @@ public record EventRun(EventId first, List<EventId> parents, int time, int lengt
             int first = run.integer("counter_start", 0, EventGraph.MAX_EVENTS);
             EventId id = new EventId(run.string("peer"), first);
             runs.add(new EventRun(id, parents, run.optionalInteger("lamport_start", 1, Integer.MAX_VALUE, 1),
-                    measure(kind, id, operations), operations));
+                    EventCounts.measure(kind, id, operations), operations));
         }
         return runs;
-    }
-
-    /** Returns the number of events of a run's operations. */
-    static int measure(DocumentKind kind, EventId first, List<JsonValue> operations) throws ProtocolException {
-        int length = 0;
-        for (JsonValue operation : operations) {
-            int more = kind.events(operation);
-            if (more > EventGraph.MAX_EVENTS - length) {
-                throw new ProtocolException("a run of " + first.agent() + " has more than " + EventGraph.MAX_EVENTS
-                        + " events");
-            }
-            length += more;
-        }
-        return length;
     }
 }

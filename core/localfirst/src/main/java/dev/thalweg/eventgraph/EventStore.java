@@ -1,5 +1,7 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.Surrogates;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;

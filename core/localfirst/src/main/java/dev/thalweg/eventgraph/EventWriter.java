@@ -1,6 +1,8 @@
 package dev.thalweg.eventgraph;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
@@ -203,16 +205,16 @@ final class EventWriter {
             int start = log.lv(run);
             int end = Math.min(to, start + log.length(run));
             int count = end - event;
-            if (log.kind(run) == OperationLog.MARK) {
+            if (log.kind(run) == OperationHead.MARK) {
                 int first = log.position(run, event - start, end - start);
                 inserted.marks.addAll(log.inserted().marks.subList(first, first + count));
-                writeOperation(OperationLog.MARK, cursor, count);
+                writeOperation(OperationHead.MARK, cursor, count);
                 event = end;
                 run++;
                 continue;
             }
             writeOperation(log.kind(run), log.position(run, event - start, end - start), count);
-            if (log.kind(run) == OperationLog.INSERT) {
+            if (log.kind(run) == OperationHead.INSERT) {
                 inserted.append(log.inserted(), log.content(run) + event - start, count);
             }
             event = end;
@@ -221,7 +223,7 @@ final class EventWriter {
     }
 
     private void writeOperation(int kind, int position, int count) {
-        cursor = writeOperation(operations, kind, position, count, cursor);
+        cursor = OperationHead.write(operations, kind, position, count, cursor);
         operationCount++;
     }
 
@@ -240,26 +242,6 @@ final class EventWriter {
             marks.add(mark.toJson());
         }
         CompressedBlock.writeText(out, new JsonArray(marks).toJson());
-    }
-
-    /**
-     * Writes an operation.
-     *
-     * @param cursor the position at which the previous operation ended
-     * @return the position at which this one ends
-     */
-    static int writeOperation(ByteSink operations, int kind, int position, int count, int cursor) {
-        int move = (kind == OperationLog.DELETE_BACKWARDS ? position + count : position) - cursor;
-        boolean near = move >= -EventFormat.NEAR && move <= EventFormat.NEAR;
-        operations.add(kind << 6 | (count <= EventFormat.SHORT_LENGTH ? count : 0) << 3
-                | (near ? move + EventFormat.NEAR : EventFormat.FAR));
-        if (count > EventFormat.SHORT_LENGTH) {
-            operations.number(count - EventFormat.SHORT_LENGTH - 1);
-        }
-        if (!near) {
-            operations.signed(move);
-        }
-        return kind == OperationLog.INSERT ? position + count : position;
     }
 
     private static void chunk(ByteSink out, int kind, ByteSink payload) {

@@ -1,5 +1,7 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonNull;

@@ -1,6 +1,9 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
 import dev.thalweg.eventgraph.internal.Nesting;
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
@@ -390,7 +393,7 @@ public final class ListDocument extends AbstractEventDocument<List<ListChange>> 
         OperationLog log = store.log();
         for (int event = firstNew; event < graph.size(); event++) {
             int run = log.find(event);
-            if (log.kind(run) != OperationLog.INSERT) {
+            if (log.kind(run) != OperationHead.INSERT) {
                 continue;
             }
             events.add(event);
@@ -531,7 +534,7 @@ public final class ListDocument extends AbstractEventDocument<List<ListChange>> 
             int run = log.find(event);
             int at = event - log.lv(run);
             int position = log.position(run, at, at + 1);
-            TextOperation operation = log.kind(run) == OperationLog.INSERT
+            TextOperation operation = log.kind(run) == OperationHead.INSERT
                     ? new TextOperation.Insert(position, String.valueOf((char) (log.content(run) + at)))
                     : new TextOperation.Delete(position, 1);
             runs.add(new TextRun(store.graph().id(event), store.parents(event), List.of(operation)));

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -47,7 +48,7 @@ final class ListJson {
     private static void addOperations(ListDocument document, OperationLog log, int run, int from, int to,
             List<JsonValue> operations) {
         switch (log.kind(run)) {
-            case OperationLog.INSERT -> {
+            case OperationHead.INSERT -> {
                 List<JsonValue> slots = new ArrayList<>(to - from);
                 for (int i = from; i < to; i++) {
                     slots.add(ListSlot.Form.FORM.write(document.slot(log.content(run) + i)));
@@ -55,7 +56,7 @@ final class ListJson {
                 operations.add(JsonObject.builder().put("type", "insert").put("pos", log.position(run, from, to))
                         .put("slots", new JsonArray(slots)).build());
             }
-            case OperationLog.DELETE -> operations.add(delete(log.position(run), to - from));
+            case OperationHead.DELETE -> operations.add(delete(log.position(run), to - from));
             default -> {
                 for (int i = from; i < to; i++) {
                     operations.add(delete(log.position(run, i, i + 1), 1));
@@ -106,12 +107,12 @@ final class ListJson {
                 for (JsonValue slot : inserted) {
                     slots.append(ListSlot.Form.FORM.read(slot));
                 }
-                batch.operation(OperationLog.INSERT, position, inserted.size());
+                batch.operation(OperationHead.INSERT, position, inserted.size());
                 yield inserted.size();
             }
             case "delete" -> {
                 int length = operation.integer("len", 1, room);
-                batch.operation(OperationLog.DELETE, position, length);
+                batch.operation(OperationHead.DELETE, position, length);
                 yield length;
             }
             default -> throw new ProtocolException("an op of a list must be insert or delete, was " + type);

@@ -1,6 +1,9 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
 import dev.thalweg.eventgraph.internal.EventIdJson;
+import dev.thalweg.eventgraph.internal.JsonBytes;
 import dev.thalweg.eventgraph.internal.Nesting;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.OperationHead;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,7 +94,7 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
             int event = event(number);
             int slot = elements.slotOf(units.unitOf(event));
             StepEffects each = effects.computeIfAbsent(elements.element(slot), key -> new StepEffects());
-            (log.kind(log.find(event)) == OperationLog.INSERT ? each.inserted : each.deleted).add(slot);
+            (log.kind(log.find(event)) == OperationHead.INSERT ? each.inserted : each.deleted).add(slot);
         }
         List<Reversal> plans = new ArrayList<>(effects.size());
         effects.forEach((element, what) -> {

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.OperationHead;
 import java.util.Arrays;
 
 /**
@@ -7,16 +8,6 @@ import java.util.Arrays;
  * adds a mark. Stored in runs: insertions from left to right, and deletions forwards or backwards.
  */
 final class OperationLog {
-    /** Inserts units. Event k of a run acts on {@code position + k}. */
-    static final byte INSERT = 0;
-    /** Deletes units. All events act on {@code position}. */
-    static final byte DELETE = 1;
-    /** Deletes units. Event k acts on {@code position + length - 1 - k}. */
-    static final byte DELETE_BACKWARDS = 2;
-
-    /** Adds marks to the text. Event k adds mark {@code position + k}. */
-    static final byte MARK = 3;
-
     private int[] lv = new int[16];
     private int[] length = new int[16];
     private int[] position = new int[16];
@@ -79,7 +70,7 @@ final class OperationLog {
     boolean isWithin(int event) {
         int run = find(event);
         int offset = event - lv[run];
-        return kind[run] == INSERT && offset > 0 && inserted.isWithin(content[run] + offset);
+        return kind[run] == OperationHead.INSERT && offset > 0 && inserted.isWithin(content[run] + offset);
     }
 
     /** Records that events inserted the last {@code count} units. */
@@ -94,44 +85,46 @@ final class OperationLog {
      */
     void insert(int event, int at, int count, int from) {
         int last = runs - 1;
-        if (last >= 0 && kind[last] == INSERT && lv[last] + length[last] == event
+        if (last >= 0 && kind[last] == OperationHead.INSERT && lv[last] + length[last] == event
                 && position[last] + length[last] == at) {
             length[last] += count;
         } else {
-            add(event, INSERT, at, count, from);
+            add(event, OperationHead.INSERT, at, count, from);
         }
     }
 
     /** Records that events deleted {@code [at, at + count)}, from the left if {@code forwards}. */
     void delete(int event, int at, int count, boolean forwards) {
         int last = runs - 1;
-        if (last >= 0 && kind[last] != INSERT && kind[last] != MARK && lv[last] + length[last] == event) {
+        if (last >= 0 && kind[last] != OperationHead.INSERT && kind[last] != OperationHead.MARK && lv[last]
+                + length[last] == event) {
             boolean single = length[last] == 1;
-            if ((forwards || count == 1) && at == position[last] && (single || kind[last] == DELETE)) {
-                kind[last] = DELETE;
+            if ((forwards || count == 1) && at == position[last] && (single || kind[last] == OperationHead.DELETE)) {
+                kind[last] = OperationHead.DELETE;
                 length[last] += count;
                 return;
             }
             if ((!forwards || count == 1) && at + count == position[last]
-                    && (single || kind[last] == DELETE_BACKWARDS)) {
-                kind[last] = DELETE_BACKWARDS;
+                    && (single || kind[last] == OperationHead.DELETE_BACKWARDS)) {
+                kind[last] = OperationHead.DELETE_BACKWARDS;
                 length[last] += count;
                 position[last] = at;
                 return;
             }
         }
-        add(event, forwards || count == 1 ? DELETE : DELETE_BACKWARDS, at, count, inserted.length());
+        add(event, forwards || count == 1 ? OperationHead.DELETE : OperationHead.DELETE_BACKWARDS, at, count,
+                inserted.length());
     }
 
     /** Records that events added the last {@code count} marks. */
     void mark(int event, int count) {
         int last = runs - 1;
         int from = inserted.marks.size() - count;
-        if (last >= 0 && kind[last] == MARK && lv[last] + length[last] == event
+        if (last >= 0 && kind[last] == OperationHead.MARK && lv[last] + length[last] == event
                 && position[last] + length[last] == from) {
             length[last] += count;
         } else {
-            add(event, MARK, from, count, inserted.length());
+            add(event, OperationHead.MARK, from, count, inserted.length());
         }
     }
 
@@ -164,9 +157,9 @@ final class OperationLog {
             int remaining = Math.max(0, event - lv[last]);
             int dropped = length[last] - remaining;
             switch (kind[last]) {
-                case INSERT -> inserted.truncate(inserted.length() - dropped);
-                case MARK -> inserted.truncateMarks(inserted.marks.size() - dropped);
-                case DELETE_BACKWARDS -> position[last] += dropped;
+                case OperationHead.INSERT -> inserted.truncate(inserted.length() - dropped);
+                case OperationHead.MARK -> inserted.truncateMarks(inserted.marks.size() - dropped);
+                case OperationHead.DELETE_BACKWARDS -> position[last] += dropped;
                 default -> {}
             }
             length[last] = remaining;
@@ -180,8 +173,8 @@ final class OperationLog {
     /** Returns the leftmost position of the part of a run from its event {@code from} to before {@code to}. */
     int position(int run, int from, int to) {
         return switch (kind[run]) {
-            case INSERT, MARK -> position[run] + from;
-            case DELETE -> position[run];
+            case OperationHead.INSERT, OperationHead.MARK -> position[run] + from;
+            case OperationHead.DELETE -> position[run];
             default -> position[run] + length[run] - to;
         };
     }
@@ -208,7 +201,7 @@ final class OperationLog {
         int how = batch.kind(operation);
         int here = position(run, offset, offset + 1);
         int there = batch.position(operation, done, 1);
-        if (how == MARK || kind[run] == MARK) {
+        if (how == OperationHead.MARK || kind[run] == OperationHead.MARK) {
             boolean same = how == kind[run];
             for (int i = 0; same && i < count; i++) {
                 same = inserted.marks.get(here + i).equals(batch.inserted.marks.get(there + i));
@@ -216,8 +209,9 @@ final class OperationLog {
             return same;
         }
         // A single deletion has no direction.
-        return here == there && (how == INSERT
-                ? kind[run] == INSERT && inserted.same(content[run] + offset, batch.inserted, textFrom, count)
-                : kind[run] == how || kind[run] != INSERT && count == 1);
+        return here == there && (how == OperationHead.INSERT
+                ? kind[run] == OperationHead.INSERT
+                        && inserted.same(content[run] + offset, batch.inserted, textFrom, count)
+                : kind[run] == how || kind[run] != OperationHead.INSERT && count == 1);
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.eventgraph.internal.TextHost;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * this and adds marks that correct the range from the new text to the edge, so that text typed next needs no more
  * corrections.
  */
-public final class RichText extends AbstractEventDocument<RichChange> implements TextHost.Hosted {
+public final class RichText extends AbstractEventDocument<RichChange> {
     private final TextHistory history;
     private final TextDocument document;
     private final MarkIndex index;
@@ -82,9 +83,8 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
         return collaborative;
     }
 
-    /** For sessions and stores. Not part of the API. */
     @Override
-    public TextHost host() {
+    protected TextHost host() {
         return host;
     }
 
@@ -114,7 +114,7 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
         history.units();
         OperationLog log = document.log();
         for (int run = log.find(processed); run < log.runs(); run++) {
-            if (log.kind(run) == OperationLog.MARK) {
+            if (log.kind(run) == OperationHead.MARK) {
                 for (int event = Math.max(processed, log.lv(run)); event < log.lv(run) + log.length(run); event++) {
                     index.add(event, document.mark(event), replaced.containsKey(event));
                 }

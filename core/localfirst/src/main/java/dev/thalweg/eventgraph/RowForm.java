@@ -1,5 +1,8 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
+import dev.thalweg.eventgraph.internal.JsonBytes;
 import dev.thalweg.eventgraph.internal.RowJson;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

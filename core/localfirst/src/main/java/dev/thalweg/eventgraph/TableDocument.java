@@ -1,5 +1,9 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
+import dev.thalweg.eventgraph.internal.JsonBytes;
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.eventgraph.internal.TableJson;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -194,7 +198,7 @@ public final class TableDocument extends AbstractEventDocument<List<RowChange>> 
             batch.run(run.first(), run.operations().size(), run.parents(), numbers);
             // Rows have no positions. With the sequence number in their place, consecutive runs of one agent are stored
             // as one.
-            batch.operation(OperationLog.INSERT, run.first().sequence(), run.operations().size());
+            batch.operation(OperationHead.INSERT, run.first().sequence(), run.operations().size());
             run.operations().forEach(inserted::append);
         }
         return batch;
@@ -229,7 +233,7 @@ public final class TableDocument extends AbstractEventDocument<List<RowChange>> 
     private void requireRows(int firstNew) throws ProtocolException {
         OperationLog log = store.log();
         for (int event = firstNew; event < store.graph().size(); event++) {
-            if (log.kind(log.find(event)) != OperationLog.INSERT) {
+            if (log.kind(log.find(event)) != OperationHead.INSERT) {
                 throw new ProtocolException("an operation of " + store.graph().id(event).agent()
                         + " deletes by position, in a table");
             }

@@ -1,5 +1,9 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
+import dev.thalweg.eventgraph.internal.OperationHead;
+import dev.thalweg.eventgraph.internal.Surrogates;
 import dev.thalweg.eventgraph.internal.TextJson;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
@@ -251,7 +255,7 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
         OperationLog log = store.log();
         int size = store.graph().size();
         for (int run = log.find(firstNew); run < log.runs(); run++) {
-            if (log.kind(run) == OperationLog.MARK) {
+            if (log.kind(run) == OperationHead.MARK) {
                 for (int event = Math.max(firstNew, log.lv(run)); event < Math.min(size,
                         log.lv(run) + log.length(run)); event++) {
                     requireSeen(event, mark(event).start());
@@ -268,7 +272,7 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
         }
         EventGraph graph = store.graph();
         int found = graph.find(unit);
-        if (found < 0 || store.log().kind(store.log().find(found)) != OperationLog.INSERT
+        if (found < 0 || store.log().kind(store.log().find(found)) != OperationHead.INSERT
                 || !graph.contains(graph.parents(event), found)) {
             EventId id = graph.id(event);
             throw new ProtocolException("event " + id.sequence() + " of " + id.agent() + " marks text at unit "
@@ -365,10 +369,10 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
         OperationLog log = store.log();
         int run = log.find(to);
         int first = log.lv(run);
-        if (!chars.haveSurrogates() || first == to || log.kind(run) == OperationLog.MARK) {
+        if (!chars.haveSurrogates() || first == to || log.kind(run) == OperationHead.MARK) {
             return to;
         }
-        if (log.kind(run) == OperationLog.INSERT) {
+        if (log.kind(run) == OperationHead.INSERT) {
             return log.isWithin(to) ? to - 1 : to;
         }
         if (first > from) {
@@ -461,15 +465,15 @@ public final class TextDocument extends AbstractEventDocument<TextChange> {
 
     private void addOperations(OperationLog log, int run, int from, int to, List<TextOperation> operations) {
         switch (log.kind(run)) {
-            case OperationLog.INSERT -> operations.add(new TextOperation.Insert(log.position(run, from, to),
+            case OperationHead.INSERT -> operations.add(new TextOperation.Insert(log.position(run, from, to),
                     new String(chars.chars(), log.content(run) + from, to - from)));
-            case OperationLog.MARK -> {
+            case OperationHead.MARK -> {
                 int first = log.position(run, from, to);
                 for (int i = 0; i < to - from; i++) {
                     operations.add(new TextOperation.Mark(chars.marks.get(first + i)));
                 }
             }
-            case OperationLog.DELETE -> operations.add(new TextOperation.Delete(log.position(run), to - from));
+            case OperationHead.DELETE -> operations.add(new TextOperation.Delete(log.position(run), to - from));
             default -> {
                 for (int i = from; i < to; i++) {
                     operations.add(new TextOperation.Delete(log.position(run, i, i + 1), 1));

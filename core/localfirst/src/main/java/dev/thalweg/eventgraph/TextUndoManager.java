@@ -1,6 +1,7 @@
 package dev.thalweg.eventgraph;
 
 import dev.thalweg.eventgraph.UnitHistory.Piece;
+import dev.thalweg.eventgraph.internal.OperationHead;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -107,8 +108,8 @@ public final class TextUndoManager extends UndoManager<TextChange> {
                 continue;
             }
             switch (log.kind(run)) {
-                case OperationLog.INSERT -> inserted.add(event, end - event);
-                case OperationLog.MARK -> {
+                case OperationHead.INSERT -> inserted.add(event, end - event);
+                case OperationHead.MARK -> {
                     while (event < end) {
                         marked.add(event++);
                     }

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.json.ProtocolException;
 import java.util.Arrays;
 
@@ -88,10 +89,10 @@ final class Tracker {
         int event = from;
         while (event < to) {
             int end = Math.min(to, log.lv(run) + log.length(run));
-            if (log.kind(run) == OperationLog.INSERT) {
+            if (log.kind(run) == OperationHead.INSERT) {
                 shiftUnits(event, end - event, delta);
-            } else if (log.kind(run) != OperationLog.MARK) {
-                shiftTargets(event, end, log.kind(run) == OperationLog.DELETE ? 1 : -1, delta);
+            } else if (log.kind(run) != OperationHead.MARK) {
+                shiftTargets(event, end, log.kind(run) == OperationHead.DELETE ? 1 : -1, delta);
             }
             event = end;
             run++;
@@ -152,12 +153,12 @@ final class Tracker {
             int end = Math.min(to, start + log.length(run));
             int position = log.position(run, event - start, end - start);
             int count = end - event;
-            if (log.kind(run) == OperationLog.MARK) {
+            if (log.kind(run) == OperationHead.MARK) {
                 event = end;
                 run++;
                 continue;
             }
-            boolean inserts = log.kind(run) == OperationLog.INSERT;
+            boolean inserts = log.kind(run) == OperationHead.INSERT;
             if (length >= 0) {
                 int there = length + (transforms ? spans.surplus(SpanTree.PREPARED) : out.growth());
                 requireInside(event, position, inserts ? 0 : count, there);
@@ -170,7 +171,7 @@ final class Tracker {
                     out.insert(position, content, count);
                 }
             } else if (transforms) {
-                delete(event, count, position, log.kind(run) == OperationLog.DELETE, out);
+                delete(event, count, position, log.kind(run) == OperationHead.DELETE, out);
             } else {
                 out.delete(position, count);
             }

@@ -1,5 +1,6 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -97,8 +98,8 @@ final class UnitHistory {
     /** Returns the unit that an event inserted or deleted, or -1 if it added a mark. */
     int unitOf(int event) {
         return switch (log.kind(log.find(event))) {
-            case OperationLog.INSERT -> event;
-            case OperationLog.MARK -> -1;
+            case OperationHead.INSERT -> event;
+            case OperationHead.MARK -> -1;
             default -> spans.target(event);
         };
     }
@@ -305,7 +306,7 @@ final class UnitHistory {
      */
     int requireUnit(EventId id) {
         int unit = graph.find(id);
-        if (unit < 0 || log.kind(log.find(unit)) != OperationLog.INSERT) {
+        if (unit < 0 || log.kind(log.find(unit)) != OperationHead.INSERT) {
             throw new IllegalArgumentException(
                     "event " + id.sequence() + " of " + id.agent() + " is unknown or inserted nothing");
         }

@@ -1,5 +1,8 @@
 package dev.thalweg.eventgraph;
 
+import dev.thalweg.eventgraph.internal.ByteSink;
+import dev.thalweg.eventgraph.internal.ByteSource;
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,8 +54,8 @@ final class WaitingEvents {
         ByteSink operations = new ByteSink(16);
         int cursor = 0;
         for (int i = 0; i < batch.operations(); i++) {
-            int position = batch.kind(i) == OperationLog.MARK ? cursor : batch.position(i, 0, batch.units(i));
-            cursor = EventWriter.writeOperation(operations, batch.kind(i), position, batch.units(i), cursor);
+            int position = batch.kind(i) == OperationHead.MARK ? cursor : batch.position(i, 0, batch.units(i));
+            cursor = OperationHead.write(operations, batch.kind(i), position, batch.units(i), cursor);
         }
         out.number(batch.operations());
         out.addAll(operations);

@@ -11,6 +11,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalLimits;
+import dev.thalweg.sync.internal.MessageSize;
 import dev.thalweg.sync.internal.PersistedDocument;
 import dev.thalweg.sync.internal.SignedRuns;
 import dev.thalweg.sync.internal.SyncJournal;

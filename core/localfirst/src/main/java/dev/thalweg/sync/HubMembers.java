@@ -9,6 +9,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.sync.internal.HubMessages;
+import dev.thalweg.sync.internal.MessageSize;
 import dev.thalweg.sync.internal.PersistedDocument;
 import dev.thalweg.sync.internal.Relay;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package dev.thalweg.sync;
 
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
+import dev.thalweg.eventgraph.internal.ConnectionCodec;
 import dev.thalweg.eventgraph.internal.FrameCodec;
 import dev.thalweg.eventgraph.internal.SyncFrame;
 import dev.thalweg.json.JsonCasts;
@@ -93,7 +94,7 @@ final class HubSocket implements HubConnection {
         this.client = client;
         DocumentKind expected = join.kind();
         kind = expected == null ? DocumentKind.TABLES : expected;
-        codec = kind.frameCodec();
+        codec = new ConnectionCodec(kind);
         if (join.binary() && resumed) {
             // The number distinguishes the confirmation from that of an earlier reset.
             byte[] reset = codec.write(Frames.of(Frames.RESET, JsonValue.of((int) (now % 1e9))));

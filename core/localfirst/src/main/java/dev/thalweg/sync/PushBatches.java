@@ -1,6 +1,7 @@
 package dev.thalweg.sync;
 
 import dev.thalweg.eventgraph.EventRun;
+import dev.thalweg.sync.internal.MessageSize;
 import dev.thalweg.sync.internal.VersionVectors;
 import java.util.List;
 import java.util.Map;

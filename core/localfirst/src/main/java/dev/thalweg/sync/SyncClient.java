@@ -45,9 +45,6 @@ import org.jspecify.annotations.Nullable;
  * anything is merged. If they differ, all events are pulled again, and the merge names the agent.
  */
 public final class SyncClient<C> {
-    /** The failure of an exchange that has received all events but may not send this replica's own. */
-    static final Failure READ_ONLY = Failure.permanent(403,
-            "the token allows no edits, so those that were made here are not sent");
     /** The failure of an exchange that was stopped. */
     static final Failure STOPPED = Failure.temporary(0, "the exchange was stopped");
 
@@ -118,7 +115,7 @@ public final class SyncClient<C> {
         batches.upTo(events);
     }
 
-    /** Sends nothing while {@code allowed} returns false; exchanges then end with {@link #READ_ONLY}. */
+    /** Sends nothing while {@code allowed} returns false; exchanges then end with code 403. */
     void pushOnlyIf(BooleanSupplier allowed) {
         writable = allowed;
     }
@@ -286,8 +283,9 @@ public final class SyncClient<C> {
 
     /** Runs work that merges events, unless an editor of the document delays it. */
     void whenMerging(Runnable work) {
-        if (document instanceof EventReplica<?> replica && replica.document() instanceof TextHost.Hosted text) {
-            text.host().merge(work);
+        TextHost host = document instanceof EventReplica<?> replica ? TextHost.ifAny(replica.document()) : null;
+        if (host != null) {
+            host.merge(work);
         } else {
             work.run();
         }

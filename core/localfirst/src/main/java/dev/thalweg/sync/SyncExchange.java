@@ -10,6 +10,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.internal.ThrowableCollector;
 import dev.thalweg.sync.SyncClient.SyncReport;
+import dev.thalweg.sync.internal.SessionTokens;
 import dev.thalweg.sync.internal.SyncJson;
 import dev.thalweg.sync.internal.VersionVectors;
 import java.util.HashMap;
@@ -224,7 +225,7 @@ final class SyncExchange {
         } else if (events.isEmpty()) {
             done();
         } else {
-            failed(SyncClient.READ_ONLY);
+            failed(SessionTokens.readOnly());
         }
     }
 

@@ -14,6 +14,7 @@ import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.replication.internal.SharedJournal;
 import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.Hubs;
 import dev.thalweg.sync.internal.PersistedDocument;
 import dev.thalweg.sync.internal.PushObserver;
 import dev.thalweg.sync.internal.SocketJoin;
@@ -51,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * The first push with events determines the kind of the document, and later the first record of the journal. Requests
  * for another kind are rejected, and subscribers that expect another kind are closed.
  */
-public final class SyncHub implements SyncTransport {
+public final class SyncHub extends Hubs.Owner implements SyncTransport {
     private static final int UNREADABLE = 400;
     private static final int CONFLICT = 409;
 
@@ -278,8 +279,8 @@ public final class SyncHub implements SyncTransport {
         push(kind, peer, events, PushObserver.NONE, outcome);
     }
 
-    /** Like {@link #push(DocumentKind, String, List, Outcome)}, with an observer. For Thalweg's own servers. */
-    public void push(DocumentKind kind, String peer, List<EventRun> events, PushObserver observer,
+    @Override
+    protected void push(DocumentKind kind, String peer, List<EventRun> events, PushObserver observer,
             Outcome<PushReply> outcome) {
         if (VersionVectors.count(events) > limits.maxPush()) {
             outcome.failed(tooMuch(limits.maxPush()));
@@ -544,21 +545,14 @@ public final class SyncHub implements SyncTransport {
         return add(new HubMember(members, peer, kind, listener, null), true);
     }
 
-    /**
-     * Adds the client of a WebSocket. For Thalweg's own servers.
-     *
-     * @param join what the client has asked for
-     * @param service the id of the service, for the responses to pulls
-     * @param client receives the messages
-     * @param now milliseconds since 1970
-     */
-    public HubConnection connect(SocketJoin join, String service, HubConnection.Client client, double now) {
+    @Override
+    protected HubConnection connect(SocketJoin join, String service, HubConnection.Client client, double now) {
         return join.relay() != null ? members.relay().connect(join, client, now, false)
                 : new HubSocket(this, join, service, client, now, false);
     }
 
-    /** Like {@link #connect}, for a client whose WebSocket has outlived an earlier instance of this hub. */
-    public HubConnection resume(SocketJoin join, String service, HubConnection.Client client, double now) {
+    @Override
+    protected HubConnection resume(SocketJoin join, String service, HubConnection.Client client, double now) {
         return new HubSocket(this, join, service, client, now, true);
     }
 

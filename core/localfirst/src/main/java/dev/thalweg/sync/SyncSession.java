@@ -14,9 +14,10 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.internal.RetryPolicy;
 import dev.thalweg.platform.internal.Throwables;
 import dev.thalweg.sync.internal.HttpSyncTransport;
-import dev.thalweg.sync.internal.PeerLink;
-import dev.thalweg.sync.internal.Replica;
+import dev.thalweg.sync.internal.RetryTimer;
+import dev.thalweg.sync.internal.SessionConnection;
 import dev.thalweg.sync.internal.SessionTokens;
+import dev.thalweg.sync.internal.SocketTransport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -78,12 +79,6 @@ public final class SyncSession<C> {
      */
     public static short closingCode(int status, boolean canRetry) {
         return (short) (!canRetry ? PERMANENT : status == 403 ? READ_ONLY : TOKEN_REJECTED);
-    }
-
-    /** Returns a session with other peers instead of a hub. For Thalweg's own clients. */
-    public static <C> PeerLink withPeers(PeerLink.Settings settings, Replica<C> replica, EphemeralStore presence,
-            Listener<C> listener) {
-        return new PeerSession<>(settings, replica, presence, listener);
     }
 
     /** The state of a session. */
@@ -342,7 +337,7 @@ public final class SyncSession<C> {
 
             @Override
             public void failed(Failure failure) {
-                if (failure.equals(SyncClient.READ_ONLY)) {
+                if (failure.equals(SessionTokens.READ_ONLY)) {
                     exchanged();
                     asked.forEach(each -> notifyListener(() -> each.failed(failure)));
                     return;
@@ -401,7 +396,7 @@ public final class SyncSession<C> {
     private void report(Failure failure) {
         become(State.CONNECTING);
         notifyListener(() -> listener.failed(failure.retryable() ? failure
-                : new Failure(failure.code(), failure.message(), true, failure.retryAfterMillis(), failure.reason())));
+                : new Failure(failure.code(), failure.message(), true, failure.retryAfterMillis(), failure.details())));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.thalweg.eventgraph;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.eventgraph.internal.ConnectionCodec;
 import dev.thalweg.eventgraph.internal.FrameCodec;
 import dev.thalweg.eventgraph.internal.SyncFrame;
 import dev.thalweg.json.JsonNull;
@@ -20,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConnectionCodecTest {
     private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
 
-    private final FrameCodec sender = DocumentKind.TEXT.frameCodec();
-    private final FrameCodec receiver = DocumentKind.TEXT.frameCodec();
+    private final FrameCodec sender = new ConnectionCodec(DocumentKind.TEXT);
+    private final FrameCodec receiver = new ConnectionCodec(DocumentKind.TEXT);
 
     private static SyncFrame events(List<EventRun> runs) {
         return new SyncFrame(1, JsonNull.NULL, runs);
@@ -64,7 +65,7 @@ class ConnectionCodecTest {
     /* Nothing else limits the depth of a signed entry, and a hub must be able to read what it has stored. */
     @Test
     void acceptsOnlyOperationsThatCanBeReadAsJson() throws ProtocolException {
-        FrameCodec codec = DocumentKind.SIGNED.frameCodec();
+        FrameCodec codec = new ConnectionCodec(DocumentKind.SIGNED);
         List<EventRun> deepest = codec.read(nested(252), 1).runs();
         JsonObject message = JsonObject.of("events", EventRun.toJson(deepest));
         assertThat(JsonValue.parse(message.toJson(), SyncJson.LIMITS)).isEqualTo(message);
@@ -75,7 +76,7 @@ class ConnectionCodecTest {
 
     private static byte[] nested(int depth) throws ProtocolException {
         JsonValue operation = JsonValue.parse("[".repeat(depth) + "]".repeat(depth), SyncJson.LIMITS);
-        return DocumentKind.SIGNED.frameCodec()
+        return new ConnectionCodec(DocumentKind.SIGNED)
                 .write(events(List.of(new EventRun(new EventId("al", 0), List.of(), 1, 1, List.of(operation)))));
     }
 

@@ -3,6 +3,7 @@ package dev.thalweg.eventgraph;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.eventgraph.internal.OperationHead;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.Arrays;
@@ -96,7 +97,7 @@ class ListDocumentTest {
         Items<ListSlot> slots = new Items<>(ListSlot.Form.FORM);
         Batch batch = new Batch(slots);
         batch.run(first, inserted.length, parents, new HashMap<>());
-        batch.operation(OperationLog.INSERT, position, inserted.length);
+        batch.operation(OperationHead.INSERT, position, inserted.length);
         for (ListSlot slot : inserted) {
             slots.append(slot);
         }

@@ -10,6 +10,7 @@ import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.TextDocument;
+import dev.thalweg.eventgraph.internal.ConnectionCodec;
 import dev.thalweg.eventgraph.internal.SyncFrame;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonNull;
@@ -29,6 +30,8 @@ import dev.thalweg.sync.internal.TableEditor;
 import dev.thalweg.sync.internal.TableReplica;
 import dev.thalweg.sync.internal.TextReplica;
 import dev.thalweg.sync.internal.VerifiedReplica;
+import dev.thalweg.sync.internal.peers.PeerConnection;
+import dev.thalweg.sync.internal.peers.PeerNetwork;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -94,7 +97,7 @@ class PeerSessionTest {
     }
 
     private static byte[] part(int type, JsonValue head, DocumentKind kind, List<EventRun> runs) {
-        byte[] frame = kind.frameCodec().write(new SyncFrame(type, head, runs));
+        byte[] frame = new ConnectionCodec(kind).write(new SyncFrame(type, head, runs));
         byte[] part = new byte[frame.length + 1];
         System.arraycopy(frame, 0, part, 1, frame.length);
         return part;

@@ -12,6 +12,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.sync.internal.HubConnection;
 import dev.thalweg.sync.internal.HubMessages;
+import dev.thalweg.sync.internal.Hubs;
 import dev.thalweg.sync.internal.SocketJoin;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ class PresenceBroadcastTest {
 
         Client(String peer) {
             store = new EphemeralStore(peer);
-            connection = hub.connect(new SocketJoin(peer, null, true, false, null), "", this, now);
+            connection = Hubs.connect(hub, new SocketJoin(peer, null, true, false, null), "", this, now);
         }
 
         void set(String namespace, String key, String value) {

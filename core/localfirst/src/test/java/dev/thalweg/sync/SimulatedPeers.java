@@ -23,6 +23,7 @@ import dev.thalweg.sync.internal.PeerTopology;
 import dev.thalweg.sync.internal.Relay;
 import dev.thalweg.sync.internal.Replica;
 import dev.thalweg.sync.internal.SocketJoin;
+import dev.thalweg.sync.internal.peers.PeerSession;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -145,7 +146,7 @@ final class SimulatedPeers {
             };
             Platform platform = new Platform(timers, ids, (url, listener) -> new Socket(this, url, listener),
                     (request, outcome) -> outcome.failed(Failure.permanent(500, "peers need no HTTP")));
-            link = SyncSession.withPeers(new PeerLink.Settings(platform, "http://relay.invalid",
+            link = new PeerSession<>(new PeerLink.Settings(platform, "http://relay.invalid",
                     (request, outcome) -> outcome.succeeded("token"), new TokenProvider.Request("t", "d", false),
                     (calls, listener) -> new Channel(this, calls, listener), topology), replica, presence,
                     new SyncSession.Listener<C>() {

@@ -23,6 +23,7 @@ import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.sync.internal.Heartbeat;
 import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.Hubs;
 import dev.thalweg.sync.internal.SocketJoin;
 import dev.thalweg.sync.internal.SyncJson;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public final class SimulatedService {
     int maxBody = Integer.MAX_VALUE;
     /** All connections that were ever opened. */
     final List<Line> lines = new ArrayList<>();
-    final List<WakeUps.Listener> sleepers = new ArrayList<>();
+    final List<Runnable> sleepers = new ArrayList<>();
     final List<Http.Request> requests = new ArrayList<>();
     private final List<Alarm> alarms = new ArrayList<>();
     private double now = 1_000_000_000;
@@ -135,7 +136,7 @@ public final class SimulatedService {
     public Platform machine(double ahead) {
         class Clock implements Timers, WakeUps {
             @Override
-            public Subscription onWakeUp(WakeUps.Listener listener) {
+            public Subscription onWakeUp(Runnable listener) {
                 sleepers.add(listener);
                 return () -> sleepers.remove(listener);
             }
@@ -288,7 +289,7 @@ public final class SimulatedService {
 
         private void resume() {
             if (!over && join != null) {
-                member = hub.resume(join, id, this, now);
+                member = Hubs.resume(hub, join, id, this, now);
             }
         }
 
@@ -331,7 +332,7 @@ public final class SimulatedService {
                     beat();
                 }
                 join = SocketJoin.read(peer, released ? json.with("binary", JsonValue.of(0)) : json, writes);
-                member = hub.connect(join, id, this, now);
+                member = Hubs.connect(hub, join, id, this, now);
             } catch (ProtocolException e) {
                 drop(1007, "" + e.getMessage());
             }

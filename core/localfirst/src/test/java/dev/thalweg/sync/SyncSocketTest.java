@@ -12,12 +12,12 @@ import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventDocument;
 import dev.thalweg.eventgraph.TextChange;
 import dev.thalweg.eventgraph.TextDocument;
+import dev.thalweg.eventgraph.internal.ConnectionCodec;
 import dev.thalweg.eventgraph.internal.SyncFrame;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.platform.internal.WakeUps;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.sync.internal.Frames;
 import java.util.ArrayList;
@@ -267,7 +267,7 @@ class SyncSocketTest {
         service.writes = false;
         Typist ada = new Typist("ada");
         assertThat(ada.session.allowsEdits()).isFalse();
-        service.lines.get(0).sendBytes(DocumentKind.TEXT.frameCodec().write(push("ada")));
+        service.lines.get(0).sendBytes(new ConnectionCodec(DocumentKind.TEXT).write(push("ada")));
         service.pass(100);
         assertThat(writes).isZero();
     }
@@ -358,7 +358,7 @@ class SyncSocketTest {
         Typist bob = new Typist("bob");
         service.lines.get(0).lost = true;
         bob.type("abc");
-        List.copyOf(service.sleepers).forEach(WakeUps.Listener::wokeUp);
+        List.copyOf(service.sleepers).forEach(Runnable::run);
         service.pass(10_000);
         assertThat(ada.text.text()).isEqualTo("abc");
         assertThat(service.lines).hasSize(3);
@@ -377,7 +377,7 @@ class SyncSocketTest {
         }
         service.refusal = null;
 
-        List.copyOf(service.sleepers).forEach(WakeUps.Listener::wokeUp);
+        List.copyOf(service.sleepers).forEach(Runnable::run);
         service.pass(1_000);
         assertThat(ada.session.acknowledgedEvents()).isEqualTo(3);
 

@@ -6,7 +6,6 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
-import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.storage.SummaryNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -91,11 +90,6 @@ public interface DocumentService {
      */
     default void summary(String version, Outcome<@Nullable StoredSummary> outcome) {
         outcome.failed(Failure.permanent(501, "the service does not return earlier versions"));
-    }
-
-    /** Sends a request about the history. By default, fails with code 501. Not API. */
-    default void history(HistoryRequest request, JsonObject arguments, Outcome<JsonObject> outcome) {
-        outcome.failed(Failure.permanent(501, "the service has no history"));
     }
 
     /**

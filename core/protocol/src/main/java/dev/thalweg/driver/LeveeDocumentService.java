@@ -1,5 +1,6 @@
 package dev.thalweg.driver;
 
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Outcome;
@@ -12,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A document of Levee. */
-final class LeveeDocumentService implements DocumentService {
+final class LeveeDocumentService implements HistoryService {
     private final Platform platform;
     private final ServiceEndpoint endpoint;
     private final DriverOptions options;

@@ -3,7 +3,6 @@ package dev.thalweg.driver;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.internal.CopiedSummary;
 
 /**
  * Connects to services over Phoenix Channels, the protocol of Levee, instead of Socket.IO. Everything else is like
@@ -36,8 +35,8 @@ public final class PhoenixServiceFactory implements ServiceFactory {
     }
 
     @Override
-    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
-        factory.createCopy(documentId, summary, outcome);
+    public void createCopy(String documentId, String sourceId, SummaryNode.Tree tree, Outcome<String> outcome) {
+        factory.createCopy(documentId, sourceId, tree, outcome);
     }
 
     @Override

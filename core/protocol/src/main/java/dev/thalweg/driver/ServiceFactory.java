@@ -15,8 +15,13 @@ public interface ServiceFactory {
      */
     void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome);
 
-    /** Creates a document with attachments of another one. By default, fails with code 501. Not API. */
-    default void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+    /**
+     * Like {@link #create}, but the service copies the attachments from another document. By default, fails with code 501.
+     *
+     * @param sourceId the id of that document
+     * @param tree     has the attachments as ids
+     */
+    default void createCopy(String documentId, String sourceId, SummaryNode.Tree tree, Outcome<String> outcome) {
         outcome.failed(CopiedSummary.UNSUPPORTED);
     }
 

@@ -9,6 +9,7 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.platform.internal.RetryPolicy;
 import dev.thalweg.platform.internal.UnansweredEdits;
 import dev.thalweg.protocol.Connected;
@@ -337,7 +338,7 @@ final class SocketIoConnection implements DeltaConnection {
             seconds = Math.max(1, seconds);
         }
         return new Failure(code, where() + " refused document " + documentId + ": " + error.message(), retryable,
-                seconds * 1000, error.reason());
+                seconds * 1000, Reason.details(error.reason()));
     }
 
     private void finish(Failure failure) {

@@ -2,6 +2,7 @@ package dev.thalweg.driver;
 
 import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.driver.RestClient.Authorization;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.driver.internal.Tokens;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * - Thalweg's service takes a summary of up to 64 KiB without new attachments in one request, `POST git/summaries`.
  *   Otherwise the driver uploads each blob that the service lacks, and then each tree.
  */
-final class SocketIoDocumentService implements DocumentService {
+final class SocketIoDocumentService implements HistoryService {
     /** The maximum number of messages that services return in one response. */
     private static final int MAX_PAGE = 2000;
     /** The preferred maximum size of a response in characters, for memory and slow connections. */

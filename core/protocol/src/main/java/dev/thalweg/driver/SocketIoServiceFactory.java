@@ -52,11 +52,12 @@ public final class SocketIoServiceFactory implements ServiceFactory {
     }
 
     @Override
-    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+    public void createCopy(String documentId, String sourceId, SummaryNode.Tree tree, Outcome<String> outcome) {
+        CopiedSummary summary = new CopiedSummary(sourceId, tree);
         JsonObject json = summary.toJson();
-        Tokens source = tokens(summary.source());
+        Tokens source = tokens(sourceId);
         RestClient rest = new RestClient(platform.http(), endpoint.tenant(), source);
-        new AttachmentTransfers(endpoint, rest, summary.source()).askLimit(Outcome.then(outcome, limit -> {
+        new AttachmentTransfers(endpoint, rest, sourceId).askLimit(Outcome.then(outcome, limit -> {
             if (limit < 0) {
                 outcome.failed(CopiedSummary.UNSUPPORTED);
             } else {

@@ -20,7 +20,7 @@ final class ManualMachine implements Timers, WakeUps, Ids, TextSocket.Factory, H
     final List<Exchange> requests = new ArrayList<>();
     final List<Line> lines = new ArrayList<>();
     private final List<Alarm> alarms = new ArrayList<>();
-    private final List<WakeUps.Listener> sleepers = new ArrayList<>();
+    private final List<Runnable> sleepers = new ArrayList<>();
     private double now = 1_000_000;
     private int mostOpen;
 
@@ -45,11 +45,11 @@ final class ManualMachine implements Timers, WakeUps, Ids, TextSocket.Factory, H
     }
 
     void wakeUp() {
-        List.copyOf(sleepers).forEach(WakeUps.Listener::wokeUp);
+        List.copyOf(sleepers).forEach(Runnable::run);
     }
 
     @Override
-    public Subscription onWakeUp(WakeUps.Listener listener) {
+    public Subscription onWakeUp(Runnable listener) {
         sleepers.add(listener);
         return () -> sleepers.remove(listener);
     }

@@ -406,7 +406,7 @@ class RestTest {
     @Test
     void doesNotAskOtherServicesToCopyAttachments() {
         Result<String> created = new Result<>();
-        factory.createCopy("copy", new CopiedSummary("d", SummaryNode.Tree.EMPTY), created);
+        factory.createCopy("copy", "d", SummaryNode.Tree.EMPTY, created);
         machine.open().remove().answer(200, "[{}]");
         assertThat(created.failure).isEqualTo(CopiedSummary.UNSUPPORTED);
     }

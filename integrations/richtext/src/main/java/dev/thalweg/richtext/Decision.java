@@ -1,6 +1,6 @@
 package dev.thalweg.richtext;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.UserHost;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.StringEdit;

@@ -1,8 +1,8 @@
 package dev.thalweg.jvm.comments;
 
 import dev.thalweg.container.internal.format.StoredComments;
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.IntervalCollection;

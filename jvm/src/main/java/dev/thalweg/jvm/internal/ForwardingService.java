@@ -4,7 +4,6 @@ import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.storage.SummaryNode;
-import dev.thalweg.storage.internal.CopiedSummary;
 
 /** A service that leaves creating and opening service documents to another one. */
 public interface ForwardingService extends ServiceFactory {
@@ -17,8 +16,8 @@ public interface ForwardingService extends ServiceFactory {
     }
 
     @Override
-    default void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
-        service().createCopy(documentId, summary, outcome);
+    default void createCopy(String documentId, String sourceId, SummaryNode.Tree tree, Outcome<String> outcome) {
+        service().createCopy(documentId, sourceId, tree, outcome);
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SocketIoServiceFactory;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Draft;
@@ -146,7 +147,8 @@ class BackendDraftTest {
     }
 
     private static <T> T intercept(Class<T> type, T target, Runnable beforeSubmit) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
+        Class<?>[] types = {target instanceof HistoryService ? HistoryService.class : type};
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), types, (self, method, args) -> {
             if (method.getName().equals("submit")) {
                 beforeSubmit.run();
             }

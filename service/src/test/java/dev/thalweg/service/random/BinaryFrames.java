@@ -7,6 +7,7 @@ import dev.thalweg.eventgraph.EventDocument;
 import dev.thalweg.eventgraph.ListDocument;
 import dev.thalweg.eventgraph.TableDocument;
 import dev.thalweg.eventgraph.TextDocument;
+import dev.thalweg.eventgraph.internal.ConnectionCodec;
 import dev.thalweg.eventgraph.internal.SyncFrame;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -37,19 +38,19 @@ final class BinaryFrames {
                 assertThat(socket.next("the snapshot", frame -> frame.contains("snapshot"))).isNotNull();
                 for (String response = ""; response != null && i < count; i++) {
                     Random random = new Random(1_000_003L * seed + i);
-                    byte[] sent = changed(kind.frameCodec().write(valid(kind, random)), random);
+                    byte[] sent = changed(new ConnectionCodec(kind).write(valid(kind, random)), random);
                     String where = "seed " + seed + ", binary frame " + i + ": " + HexFormat.of().formatHex(sent);
                     socket.send(sent);
                     if (sent.length > 0 && sent[0] == Frames.CONTINUE) {
                         // It has no response of its own.
-                        socket.send(kind.frameCodec().write(pull(kind)));
+                        socket.send(new ConnectionCodec(kind).write(pull(kind)));
                     }
                     response = socket.next(where, frame -> frame.matches("binary [234]"));
                     if (response == null) {
                         assertThat(socket.closed()).as(where).matches("(?s)1007 .+");
                     }
                     outcomes.merge("/ws " + (response == null ? "binary 1007" : response), 1, Integer::sum);
-                    socket.send(kind.frameCodec().write(Frames.of(Frames.CONTINUE, JsonNull.NULL)));
+                    socket.send(new ConnectionCodec(kind).write(Frames.of(Frames.CONTINUE, JsonNull.NULL)));
                 }
             }
         }

@@ -6,6 +6,7 @@ import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.ManagementRequest;
@@ -29,7 +30,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** The network between one program and the service. Each socket and request is in order, or is lost as a whole. */
-final class Link implements LocalFirstService, DocumentService {
+final class Link implements LocalFirstService, HistoryService {
     private static final Failure LOST = Failure.temporary(0, "no network");
 
     /** What has restricted a connection when the service rejected one of its edits. */
@@ -142,7 +143,7 @@ final class Link implements LocalFirstService, DocumentService {
 
     @Override
     public void history(HistoryRequest request, JsonObject arguments, Outcome<JsonObject> outcome) {
-        request(outcome, (service, answer) -> service.history(request, arguments, answer));
+        request(outcome, (service, answer) -> HistoryService.request(service, request, arguments, answer));
     }
 
     @Override

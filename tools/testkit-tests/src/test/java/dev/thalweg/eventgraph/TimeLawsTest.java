@@ -2,6 +2,7 @@ package dev.thalweg.eventgraph;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.eventgraph.internal.Surrogates;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.testkit.Cases;

@@ -12,6 +12,7 @@ import dev.thalweg.container.internal.replica.ReplicaSource;
 import dev.thalweg.container.internal.replica.ReplicaTooLarge;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.driver.DocumentService.StoredSummary;
@@ -111,7 +112,7 @@ class ReplicaCorporaTest {
             content = Summaries.fromJson(initial.object("summary"));
         } else {
             SharedObject<?, ?> empty = type.create("channel", "creator");
-            content = empty.driver().summarize();
+            content = ChannelDriver.of(empty).summarize();
         }
         Map<String, SummaryNode> channel = new LinkedHashMap<>(content.entries());
         channel.put(".attributes", SummaryNode.Blob.of(type.attributes().toJson().toJson()));

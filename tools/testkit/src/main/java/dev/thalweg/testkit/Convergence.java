@@ -1,6 +1,7 @@
 package dev.thalweg.testkit;
 
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -36,11 +37,11 @@ public final class Convergence {
         expected(model, player.operations(), player.log(), state);
         int end = player.sequenceNumber(first);
         try {
-            SummaryNode.Tree summary = reference.driver().summarize();
+            SummaryNode.Tree summary = ChannelDriver.of(reference).summarize();
             same(model, "a replica loaded from the summary", player.readOnlyReplica(summary, end, end), state,
                     reference);
             same(model, "a replica of the log alone", player.readOnlyReplica(null, 0, end), state, reference);
-            SummaryNode.Tree middle = player.readOnlyReplica(null, 0, end / 2).driver().summarize();
+            SummaryNode.Tree middle = ChannelDriver.of(player.readOnlyReplica(null, 0, end / 2)).summarize();
             same(model, "a replica loaded from an earlier summary", player.readOnlyReplica(middle, end / 2, end), state,
                     reference);
         } catch (ProtocolException e) {
@@ -70,8 +71,8 @@ public final class Convergence {
         String wanted = CanonicalJson.of(reference.snapshot());
         require(snapshot.equals(wanted), who + " has the snapshot " + snapshot + ", c0 has " + wanted);
         if (model.canonicalSummary()) {
-            String summary = Summaries.toJson(channel.driver().summarize()).toJson();
-            String written = Summaries.toJson(reference.driver().summarize()).toJson();
+            String summary = Summaries.toJson(ChannelDriver.of(channel).summarize()).toJson();
+            String written = Summaries.toJson(ChannelDriver.of(reference).summarize()).toJson();
             require(summary.equals(written), who + " writes the summary " + summary + ", c0 writes " + written);
         }
     }

@@ -1,6 +1,7 @@
 package dev.thalweg.testkit;
 
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
@@ -94,7 +95,7 @@ public final class CorpusPlayer {
         C reader = model.type().create("channel", "reader");
         for (JsonValue value : log.values()) {
             for (JsonValue contents : Fields.array(value, "contents").values()) {
-                reader.driver().process(contents, new OperationContext((int) Fields.number(value, "seq"),
+                ChannelDriver.of(reader).process(contents, new OperationContext((int) Fields.number(value, "seq"),
                         (int) Fields.number(value, "refSeq"), (int) Fields.number(value, "msn"),
                         Fields.string(value, "client")), null);
             }

@@ -2,8 +2,8 @@ package dev.thalweg.testkit;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -224,7 +224,7 @@ final class MixedClient {
         }
 
         private void check() {
-            channel.driver().check();
+            ChannelDriver.of(channel).check();
             if (projection != null) {
                 projection.check();
             }

@@ -78,8 +78,8 @@ final class OrderedCollectionModel implements StructureModel<ConsensusQueue> {
             case QueueEvent.Completed completed -> event("complete", completed.value());
             case QueueEvent.LocalReleased released -> event("localRelease", released.value(),
                     JsonValue.of(released.intentional()));
-            case QueueEvent.Missed missed -> event("missed", missed.operation().toJson());
-            case QueueEvent.Aborted aborted -> event("aborted", aborted.operation().toJson());
+            case QueueEvent.Missed missed -> event("missed", missed.operation());
+            case QueueEvent.Aborted aborted -> event("aborted", aborted.operation());
         };
     }
 

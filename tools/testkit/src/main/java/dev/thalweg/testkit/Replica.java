@@ -4,6 +4,7 @@ import dev.thalweg.dds.ChannelEvent;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.Roster;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonArray;
@@ -65,7 +66,7 @@ final class Replica<C extends SharedObject<?, ?>> extends OpenHost implements Ro
         for (TestSequencer.Entry entry : sequencer.log().subList(0, sequenceNumber)) {
             enrol(entry);
         }
-        channel.driver().bind(this);
+        ChannelDriver.of(channel).bind(this);
         this.caller = model.caller(channel, this::answer);
         Listener<ChannelEvent> recorder = event -> events.addAll(model.events(event));
         channel.subscribe(recorder);
@@ -78,7 +79,7 @@ final class Replica<C extends SharedObject<?, ?>> extends OpenHost implements Ro
      * @throws IllegalStateException when one does not hold
      */
     void check() {
-        channel.driver().check();
+        ChannelDriver.of(channel).check();
         if (projection != null) {
             projection.check();
         }
@@ -136,7 +137,7 @@ final class Replica<C extends SharedObject<?, ?>> extends OpenHost implements Ro
         List<Pending> again = new ArrayList<>(pending);
         pending.clear();
         for (Pending operation : again) {
-            channel.driver().resubmit(operation.operation());
+            ChannelDriver.of(channel).resubmit(operation.operation());
         }
         recordedResubmissions = null;
         flush();
@@ -215,7 +216,7 @@ final class Replica<C extends SharedObject<?, ?>> extends OpenHost implements Ro
         }
         holding = false;
         while (pending.size() > before) {
-            channel.driver().rollback(pending.removeLast().operation());
+            ChannelDriver.of(channel).rollback(pending.removeLast().operation());
             check();
         }
         settle();
@@ -329,7 +330,7 @@ final class Replica<C extends SharedObject<?, ?>> extends OpenHost implements Ro
 
     private void apply(JsonValue contents, OperationContext context, @Nullable ChannelOperation own) {
         try {
-            channel.driver().process(contents, context, own);
+            ChannelDriver.of(channel).process(contents, context, own);
         } catch (ProtocolException e) {
             throw new IllegalStateException(name + " cannot decode " + contents.toJson() + ": " + e.getMessage(), e);
         }

@@ -1,6 +1,7 @@
 package dev.thalweg.testkit;
 
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -179,7 +180,7 @@ public final class ScriptPlayer<C extends SharedObject<?, ?>> {
 
     /** Returns the summary of a client's channel: the text of each blob by path. */
     public JsonObject summary(int client) {
-        return Summaries.toJson(replica(client).channel().driver().summarize());
+        return Summaries.toJson(ChannelDriver.of(replica(client).channel()).summarize());
     }
 
     /**
@@ -241,7 +242,8 @@ public final class ScriptPlayer<C extends SharedObject<?, ?>> {
         }
         JsonObject.Builder step = JsonObject.builder().put("a", "load").put("c", load.client()).put("from",
                 load.from());
-        JsonObject written = source == null ? load.summary() : Summaries.toJson(source.channel().driver().summarize());
+        JsonObject written = source == null ? load.summary()
+                : Summaries.toJson(ChannelDriver.of(source.channel()).summarize());
         JsonObject summary = load.summary() == null ? written : load.summary();
         int at = load.summary() == null && source != null ? source.sequenceNumber() : load.at();
         if (summary == null || at > sequencer.log().size()) {

@@ -1,5 +1,6 @@
 package dev.thalweg.testkit;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonArray;
@@ -234,7 +235,7 @@ public final class TreeCorpus {
     }
 
     private static void require(JsonValue state, TreeReplica replica) {
-        replica.tree.driver().check();
+        ChannelDriver.of(replica.tree).check();
         if (!state.equals(replica.tree.snapshot())) {
             throw new IllegalStateException("the state at " + replica.sequenceNumber + " must be " + state.toJson()
                     + ", was " + replica.tree.snapshot().toJson());

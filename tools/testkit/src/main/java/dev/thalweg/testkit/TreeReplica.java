@@ -1,6 +1,7 @@
 package dev.thalweg.testkit;
 
 import dev.thalweg.dds.Roster;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.FinalSpace;
@@ -45,8 +46,7 @@ final class TreeReplica extends OpenHost {
         this.sequenceNumber = sequenceNumber;
         space.loadOrGiveUp(start.require("idCompressor").toJson());
         String number = "0000000" + Integer.toHexString(client + 1);
-        tree = SharedTree.TYPE.load("channel", "c" + client, Summaries.fromJson(start.object("summary")),
-                new DocumentIds() {
+        tree = new DocumentIds() {
                     @Override
                     public FinalSpace space() {
                         return space;
@@ -61,13 +61,13 @@ final class TreeReplica extends OpenHost {
                     protected void submit(JsonObject ids, Runnable rolledBack) {
                         allocation = ids;
                     }
-                });
-        tree.driver().bind(this);
+                }.load(SharedTree.TYPE, "channel", "c" + client, Summaries.fromJson(start.object("summary")));
+        ChannelDriver.of(tree).bind(this);
     }
 
     /** Returns the summary in the form that the constructor takes. */
     JsonObject summary() throws ProtocolException {
-        return JsonObject.of("summary", Summaries.toJson(tree.driver().summarize()), "idCompressor",
+        return JsonObject.of("summary", Summaries.toJson(ChannelDriver.of(tree).summarize()), "idCompressor",
                 JsonValue.parse(space.write()));
     }
 
@@ -83,7 +83,7 @@ final class TreeReplica extends OpenHost {
                 space.allocate(sent.allocation(), sequenceNumber);
             }
             if (sent.contents() != null) {
-                tree.driver().process(sent.contents(), context, own ? sent.operation() : null);
+                ChannelDriver.of(tree).process(sent.contents(), context, own ? sent.operation() : null);
             }
         }
         processed();
@@ -100,7 +100,7 @@ final class TreeReplica extends OpenHost {
             if (sent.operation() == null) {
                 add(null, null);
             } else {
-                tree.driver().resubmit(sent.operation());
+                ChannelDriver.of(tree).resubmit(sent.operation());
             }
         }
         processed();

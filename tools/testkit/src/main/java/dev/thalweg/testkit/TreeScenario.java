@@ -1,5 +1,6 @@
 package dev.thalweg.testkit;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.tree.FieldSchema;
@@ -56,7 +57,8 @@ public final class TreeScenario {
     private String run() throws ProtocolException {
         SharedTree first = SharedTree.TYPE.create("channel", "first");
         first.initialize(SCHEMA, TreeContent.of(JsonValue.parse("[[1,2,3],[4],[]]")));
-        JsonObject start = JsonObject.of("summary", Summaries.toJson(first.driver().summarize()), "idCompressor",
+        JsonObject start = JsonObject.of("summary", Summaries.toJson(ChannelDriver.of(first).summarize()),
+                "idCompressor",
                 JsonValue.parse(new FinalSpace().write()));
         for (int client = 0; client < CLIENTS; client++) {
             replicas.add(new TreeReplica(client, start, 0));

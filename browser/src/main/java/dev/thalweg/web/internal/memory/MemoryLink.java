@@ -7,6 +7,7 @@ import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonLimits;
@@ -93,9 +94,7 @@ public final class MemoryLink implements ServiceFactory {
                     outcome.succeeded(decoder.decode(json));
                 } else {
                     JsonObject failure = object(json);
-                    outcome.failed(new Failure((int) failure.number("code"), failure.string("message"),
-                            failure.optionalBool("retryable", false), 0,
-                            Reason.readError(failure.string("message"), failure)));
+                    outcome.failed(new Failure((int) failure.number("code"), failure.string("message"), failure.optionalBool("retryable", false), 0, Reason.details(Reason.readError(failure.string("message"), failure))));
                 }
             } catch (ProtocolException e) {
                 outcome.failed(Failure.permanent(0, String.valueOf(e.getMessage())));
@@ -114,11 +113,11 @@ public final class MemoryLink implements ServiceFactory {
     private static DocumentService.@Nullable StoredSummary stored(String json) throws ProtocolException {
         JsonObject found = object(json);
         return found.has("tree")
-                ? new DocumentService.StoredSummary(found.string("handle"), SummaryJson.read(found.object("tree")))
+                ? new HistoryService.StoredSummary(found.string("handle"), SummaryJson.read(found.object("tree")))
                 : null;
     }
 
-    private final class Document implements DocumentService {
+    private final class Document implements HistoryService {
         private final String id;
 
         Document(String id) {

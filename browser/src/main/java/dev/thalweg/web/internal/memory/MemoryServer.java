@@ -7,6 +7,7 @@ import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonReader;
@@ -85,7 +86,7 @@ final class MemoryServer {
             case "summary" -> document.summary(request.string("version"),
                     response.<@Nullable StoredSummary>of(MemoryServer::summary));
             case "versions" -> document.versions(integer(request, "count"), response.of(MemoryServer::versions));
-            case "history" -> document.history(HistoryRequest.valueOf(request.string("request")),
+            case "history" -> HistoryService.request(document, HistoryRequest.valueOf(request.string("request")),
                     request.object("arguments"), response.of(JsonObject::toJson));
             case "upload" -> document.uploadSummary(SummaryJson.read(request.object("tree")),
                     request.optionalString("parent"), response.of(handle -> handle));
@@ -188,7 +189,7 @@ final class MemoryServer {
             pending.remove(this);
             JsonObject json = JsonObject.builder().put("code", failure.code()).put("message", failure.message())
                     .put("retryable", failure.retryable()).build();
-            Reason reason = failure.reason();
+            Reason reason = Reason.in(failure);
             reply.receive(false, (reason == null ? json : reason.write(json)).toJson());
         }
     }

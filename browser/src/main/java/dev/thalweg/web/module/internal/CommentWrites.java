@@ -1,7 +1,7 @@
 package dev.thalweg.web.module.internal;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Marks;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;

@@ -82,7 +82,8 @@ public final class DocumentUser implements TokenProvider, StoreUser {
                     // The option has no effect on userId.
                     String hint = client.required == null ? HINT : "";
                     Reason reason = Reasons.otherUser();
-                    outcome.failed(new Failure(UNAUTHORIZED, hint + reason.sentence(), false, 0, reason));
+                    outcome.failed(
+                            new Failure(UNAUTHORIZED, hint + reason.sentence(), false, 0, Reason.details(reason)));
                 }
             }));
         }));

@@ -72,7 +72,7 @@ public final class JsTokens implements TokenProvider {
         }, (status, message, retryable, after, userId, key) -> {
             refusedUser = userId;
             outcome.failed(new Failure(status, "tokenProvider: " + message, retryable, after,
-                    key == null ? null : Reason.of(message, key)));
+                    Reason.details(key == null ? null : Reason.of(message, key))));
         });
     }
 

@@ -34,7 +34,7 @@ final class JsUnsentEdits {
     JSObject onRejected(JSObject function) {
         JSObject checked = Js.function(function, "listener");
         return JsListeners.unsubscribe(
-                rejections.add(edit -> tell(checked, edit.reason(), Js.out(edit.rejection().labels()),
+                rejections.add(edit -> tell(checked, edit.reason(), Js.out(RejectedEdits.rejection(edit).labels()),
                         JsStore.edits(edit.edits()))));
     }
 

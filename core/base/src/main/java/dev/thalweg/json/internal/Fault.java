@@ -17,9 +17,30 @@ public enum Fault {
     public static Fault of(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ProtocolException invalid) {
-                return invalid.fault();
+                return invalid instanceof Classified classified ? classified.fault : MALFORMED;
             }
         }
         return MALFORMED;
+    }
+
+    /** Returns an exception with this fault. */
+    public ProtocolException exception(String message) {
+        return new Classified(this, message);
+    }
+
+    private static final class Classified extends ProtocolException {
+        private static final long serialVersionUID = 1L;
+
+        private final Fault fault;
+
+        Classified(Fault fault, String message) {
+            super(message);
+            this.fault = fault;
+        }
+
+        @Override
+        public ProtocolException in(String where) {
+            return new Classified(fault, where + ": " + getMessage());
+        }
     }
 }

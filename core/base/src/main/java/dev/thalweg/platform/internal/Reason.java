@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.Failure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,29 @@ public record Reason(String sentence, JsonObject labels) {
         return message.contains(" bytes; its quota is ") ? STORAGE_FULL
                 : message.contains(" documents; its quota is ") ? DOCUMENTS_FULL
                         : message.contains("Too many connections: ") ? CONNECTIONS_FULL : null;
+    }
+
+    /** Returns the reason that the message of a failure names, or null. */
+    public static @Nullable Reason in(Failure failure) {
+        JsonObject details = failure.details();
+        return details.get("sentence") instanceof JsonString text && details.get("labels") instanceof JsonObject labels
+                ? new Reason(text.value(), labels) : null;
+    }
+
+    /** Returns the {@link Failure#details} that {@link #in} reads. */
+    public static JsonObject details(@Nullable Reason reason) {
+        return reason == null ? JsonObject.EMPTY
+                : JsonObject.of("sentence", JsonValue.of(reason.sentence), "labels", reason.labels);
+    }
+
+    /** Returns a failure with this reason that a retry cannot resolve. */
+    public Failure permanent(int code) {
+        return new Failure(code, sentence, false, 0, details(this));
+    }
+
+    /** Returns a failure with this reason after which a retry may succeed. */
+    public Failure temporary(int code) {
+        return new Failure(code, sentence, true, 0, details(this));
     }
 
     /** Returns its key, or null. */

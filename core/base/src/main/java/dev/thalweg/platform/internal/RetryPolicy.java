@@ -82,7 +82,7 @@ public final class RetryPolicy {
         }
         String shown = message.length() <= SHOWN ? message : message.substring(0, SHOWN) + "…";
         return new Failure(status, request + " gave " + status + (shown.isEmpty() ? "" : ": " + shown), retryable,
-                seconds > 0 ? seconds * 1000 : 0, reason);
+                seconds > 0 ? seconds * 1000 : 0, Reason.details(reason));
     }
 
     /**
@@ -115,8 +115,8 @@ public final class RetryPolicy {
         int status = ofProvider.code();
         boolean refused = !ofProvider.retryable() && (status == UNAUTHORIZED || status == FORBIDDEN);
         String cause = !refused ? "there is no token: " : status == FORBIDDEN ? "no access: " : "no login: ";
-        return new Failure(refused ? status : 0, cause + ofProvider.message(), !refused,
-                ofProvider.retryAfterMillis(), ofProvider.reason());
+        return new Failure(refused ? status : 0, cause + ofProvider.message(), !refused, ofProvider.retryAfterMillis(),
+                ofProvider.details());
     }
 
     /** Returns the body as an object, or null if it is not a JSON object. */

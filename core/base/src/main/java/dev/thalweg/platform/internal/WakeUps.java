@@ -4,15 +4,11 @@ import dev.thalweg.platform.Subscription;
 
 /** Implemented by the timers of a platform that notices when its connections may have ended without an event. */
 public interface WakeUps {
-    /** Receives the events. */
-    @FunctionalInterface
-    interface Listener {
-        /** Called when the computer has woken from sleep, the user has returned, or a network has become available. */
-        void wokeUp();
-    }
-
-    /** Calls a listener until the result is cancelled. */
-    Subscription onWakeUp(Listener listener);
+    /**
+     * Until the result is cancelled, calls a listener when the computer has woken from sleep, the user has returned, or a
+     * network has become available.
+     */
+    Subscription onWakeUp(Runnable listener);
 
     /** Returns whether the user has been away for so long that a request must not keep their session alive. */
     default boolean isUnattended() {

@@ -66,6 +66,7 @@ import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.IdCompressor;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.json.JsonObject;
@@ -151,7 +152,7 @@ public final class ContainerRuntime implements Container {
         noops = new NoopScheduler(services, connection, deltas, pending);
         submissions = new Submissions(timers, events, quorum, deltas, connection, state, tasks, pending, limits, noops);
         AttachmentBlobs blobs = new AttachmentBlobs(services, connection, submissions);
-        parts = new DocumentParts(metadata, new RecentBatches(), services.types().ids(), blobs);
+        parts = new DocumentParts(metadata, new RecentBatches(), IdCompressor.of(services.types()), blobs);
         stores = new DataStores(services.ids(), types, events, quorum, deltas, connection, state, tasks, submissions,
                 new IdAllocations(services.ids(), parts, submissions, this::allocated));
         initial = stores.neighbours.initial;

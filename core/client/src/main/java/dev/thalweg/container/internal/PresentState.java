@@ -11,7 +11,7 @@ import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.container.internal.work.StoredBatch;
 import dev.thalweg.container.internal.work.StoredCopy;
 import dev.thalweg.container.internal.work.WorkStore;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.storage.SummaryNode;

@@ -309,7 +309,6 @@ public final class StoredBlobs {
         int status = ((JsonObject) blob.operation()).get(UnsentEdits.STATUS) instanceof JsonNumber code
                 ? (int) code.value() : 0;
         return new Failure(status, "other clients cannot read the blob " + blob.path() + (retry ? " yet" : "")
-                + ", because " + blob.reason(), retry, 0,
-                Reason.read(blob.reason(), blob.labels()));
+                + ", because " + blob.reason(), retry, 0, Reason.details(Reason.read(blob.reason(), blob.labels())));
     }
 }

@@ -11,7 +11,6 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
@@ -57,14 +56,14 @@ public final class SimulatedRestore<X extends Exception> {
         boolean locked = Scopes.contain(scopes, WriteScopes.LOCKED);
         if (!WriteScopes.allowAny(scopes)) {
             throw new HistoryException(
-                    Failure.permanent(403, locked ? Reasons.documentLocked() : Reasons.documentForbidden()));
+                    (locked ? Reasons.documentLocked() : Reasons.documentForbidden()).permanent(403));
         }
         List<JsonValue> described = new ArrayList<>();
         for (Change change : changes) {
             String part = change.part();
             if (!WriteScopes.allow(scopes, part) && !WriteScopes.allowSuggesting(scopes, part)) {
                 throw new HistoryException(
-                        Failure.permanent(403, locked ? Reasons.partLocked(part) : Reasons.partForbidden(part)));
+                        (locked ? Reasons.partLocked(part) : Reasons.partForbidden(part)).permanent(403));
             }
             described.add(HistoryReplicas.json(change));
         }

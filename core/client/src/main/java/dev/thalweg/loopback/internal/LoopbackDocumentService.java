@@ -3,8 +3,8 @@ package dev.thalweg.loopback.internal;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
-import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A client's access to a document over its link. */
-final class LoopbackDocumentService implements DocumentService {
+final class LoopbackDocumentService implements HistoryService {
     private final LoopbackLink link;
     private final String documentId;
 

@@ -195,7 +195,7 @@ public final class LoopbackLink implements ServiceFactory {
         if (scopes == null || (partly ? WriteScopes.allowAny(scopes) : Scopes.contain(scopes, Scopes.WRITE))) {
             return true;
         }
-        request.failed(Failure.permanent(403, TokenProblem.MISSING_SCOPE.reason(Scopes.WRITE)));
+        request.failed(TokenProblem.MISSING_SCOPE.reason(Scopes.WRITE).permanent(403));
         return false;
     }
 

@@ -57,7 +57,7 @@ final class LoopbackRules implements LoopbackChecks {
             Reason reason = own.checkNew(types, new ReplicaSource(documentId,
                     new StoredSummary(commit, store.read(store.commit(commit).tree())), maxBytes,
                     new HashMap<>()), new EditAuthor(user, scopes));
-            return reason == null ? null : Failure.permanent(Rules.REJECTED_DOCUMENT, reason);
+            return reason == null ? null : reason.permanent(Rules.REJECTED_DOCUMENT);
         } catch (ProtocolException e) {
             return Failure.permanent(400, "cannot create the document: " + e.getMessage());
         } catch (RuntimeException | Error e) {

@@ -10,6 +10,7 @@ import dev.thalweg.container.internal.edits.EditTooLarge;
 import dev.thalweg.container.internal.format.RestoreClient;
 import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.container.internal.replica.SimulatedEdit;
+import dev.thalweg.container.internal.work.RejectedEdits;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
@@ -206,7 +207,7 @@ public final class Restorer {
             // Another user has just edited what it removes.
             repeat(again);
         } else {
-            fail(Failure.permanent(403, edit.rejection().cause().at(edit.field())));
+            fail(RejectedEdits.rejection(edit).cause().at(edit.field()).permanent(403));
         }
     }
 
@@ -321,7 +322,7 @@ public final class Restorer {
     }
 
     private Failure refusal() {
-        return Failure.permanent(403, container.locked() ? Reasons.documentLocked() : Reasons.documentForbidden());
+        return (container.locked() ? Reasons.documentLocked() : Reasons.documentForbidden()).permanent(403);
     }
 
     private void fail(RestoreRefused refused) {

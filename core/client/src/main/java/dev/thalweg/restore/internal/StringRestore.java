@@ -1,6 +1,6 @@
 package dev.thalweg.restore.internal;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.string.IntervalCollection;

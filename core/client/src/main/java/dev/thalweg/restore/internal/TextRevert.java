@@ -1,8 +1,8 @@
 package dev.thalweg.restore.internal;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink.Kind;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.sequence.internal.FollowedUnits;

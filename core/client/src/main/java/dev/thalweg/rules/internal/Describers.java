@@ -1,6 +1,5 @@
 package dev.thalweg.rules.internal;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.CounterEvent;
@@ -11,6 +10,7 @@ import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.ChangeSink.Kind;
 import dev.thalweg.dds.internal.ChangeSink.Value;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.map.MapEvent;
 import dev.thalweg.dds.map.SharedMap;

@@ -4,6 +4,7 @@ import dev.thalweg.container.internal.format.EncodedHandles;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.OperationObserver;
@@ -34,7 +35,7 @@ final class Structure extends HandleIndex.Target implements ChangeSink, Operatio
         this.handle = handle;
         this.object = object;
         describer = Describers.of(object, this);
-        Subscription _ = object.driver().observe(this);
+        Subscription _ = ChannelDriver.observe(object, this);
         content(new ChangeSink() {
             @Override
             public void stored(Object place, JsonValue value, int times, Supplier<List<String>> path) {

@@ -1,6 +1,6 @@
 package dev.thalweg.schema.internal;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonValue;

@@ -12,7 +12,7 @@ import dev.thalweg.container.Rig;
 import dev.thalweg.container.Rig.Peer;
 import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.container.internal.versions.OpenDraft;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.SharedTree;
@@ -20,6 +20,7 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.internal.Reasons;
@@ -393,7 +394,8 @@ class LateDragsTest {
 
     /* The service then confirms none. */
     private static <T> T withoutStatedScopes(Class<T> type, T target) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, method, args) -> {
+        Class<?>[] types = {target instanceof HistoryService ? HistoryService.class : type};
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), types, (_, method, args) -> {
             if (args != null && args[0] instanceof ConnectionRequest request) {
                 args[0] = new ConnectionRequest(request.client().granted(request.client().user(), List.of()),
                         request.mode(), request.refreshToken());

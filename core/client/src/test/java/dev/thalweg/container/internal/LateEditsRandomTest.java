@@ -19,6 +19,7 @@ import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.history.internal.InMemoryReplaying;
 import dev.thalweg.json.JsonObject;
@@ -104,8 +105,7 @@ class LateEditsRandomTest {
 
     private void restore(int point) {
         RecordedOutcome<JsonObject> restored = new RecordedOutcome<>();
-        rig.service.link(JsonObject.of("id", JsonValue.of("keeper")), Scopes.ALL).open(rig.documentId)
-                .history(HistoryRequest.RESTORE, JsonObject.of("sequenceNumber", JsonValue.of(point)), restored);
+        HistoryService.request(rig.service.link(JsonObject.of("id", JsonValue.of("keeper")), Scopes.ALL).open(rig.documentId), HistoryRequest.RESTORE, JsonObject.of("sequenceNumber", JsonValue.of(point)), restored);
         rig.service.advance(100);
         assertThat(restored.get()).isNotNull();
         trace("restore", saved);

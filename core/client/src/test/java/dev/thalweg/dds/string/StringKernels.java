@@ -1,6 +1,6 @@
 package dev.thalweg.dds.string;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import java.util.Objects;
 
 /** Lets tests of containers look into a string. */

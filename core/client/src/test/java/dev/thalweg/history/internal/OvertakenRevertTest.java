@@ -11,6 +11,7 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -63,8 +64,8 @@ class OvertakenRevertTest {
         rig.service.advance(100);
 
         RecordedOutcome<JsonObject> reverted = new RecordedOutcome<>();
-        rig.service.link(JsonObject.of("id", JsonValue.of("keeper")), Scopes.ALL).open(rig.documentId)
-                .history(HistoryRequest.REVERT, arguments, reverted);
+        HistoryService.request(rig.service.link(JsonObject.of("id", JsonValue.of("keeper")), Scopes.ALL)
+                .open(rig.documentId), HistoryRequest.REVERT, arguments, reverted);
         boolean isRunning = true;
         for (int i = 0; i < steps && isRunning; i++) {
             rig.timers.advance(0);

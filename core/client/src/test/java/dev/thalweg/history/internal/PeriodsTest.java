@@ -10,6 +10,7 @@ import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.internal.versions.DocumentVersions;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -204,7 +205,8 @@ class PeriodsTest {
         }
         JsonObject.Builder range = JsonObject.builder().put("from", from).put("to", bob.sequenceNumber());
         JsonObject arguments = range.build();
-        assertThat(this.<JsonObject>await(outcome -> service.open("poll").history(HistoryRequest.CHANGES, arguments,
+        assertThat(this.<JsonObject>await(
+                outcome -> HistoryService.request(service.open("poll"), HistoryRequest.CHANGES, arguments,
                 outcome)).has("next")).isTrue();
         List<JsonValue> edits = this.<JsonObject>await(outcome -> history.request(HistoryRequest.CHANGES, arguments,
                 outcome)).array("edits").values();

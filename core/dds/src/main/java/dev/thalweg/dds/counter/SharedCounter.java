@@ -1,6 +1,5 @@
 package dev.thalweg.dds.counter;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.counter.internal.CounterKernel;
@@ -8,6 +7,7 @@ import dev.thalweg.dds.counter.internal.CounterOperation;
 import dev.thalweg.dds.counter.internal.CounterSummary;
 import dev.thalweg.dds.counter.internal.PendingUndos;
 import dev.thalweg.dds.counter.internal.SafeInteger;
+import dev.thalweg.dds.internal.ChannelDriver;
 
 /**
  * A collaborative counter. Every increment is counted exactly once. Local increments apply optimistically.

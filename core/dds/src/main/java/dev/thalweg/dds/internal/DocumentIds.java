@@ -1,10 +1,13 @@
 package dev.thalweg.dds.internal;
 
 import dev.thalweg.bytes.internal.Hex;
+import dev.thalweg.dds.ChannelType;
+import dev.thalweg.dds.SharedObject;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.storage.SummaryNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +66,18 @@ public abstract class DocumentIds {
      * @param rolledBack runs if the allocation is taken back with its batch
      */
     protected abstract void submit(JsonObject allocation, Runnable rolledBack);
+
+    /** Creates an empty channel, which gets these ids if it needs compressed ids. */
+    public final <C extends SharedObject<?, ?>> C create(ChannelType<C> type, String id, String replica) {
+        return type instanceof TreeChannelType<C> trees ? trees.create(id, this) : type.create(id, replica);
+    }
+
+    /** Loads a channel, which gets these ids if it needs compressed ids. */
+    public final <C extends SharedObject<?, ?>> C load(ChannelType<C> type, String id, String replica,
+            SummaryNode.Tree summary) throws ProtocolException {
+        return type instanceof TreeChannelType<C> trees ? trees.load(id, summary, this)
+                : type.load(id, replica, summary);
+    }
 
     /** Returns the UUID of the session. */
     public final String session() {

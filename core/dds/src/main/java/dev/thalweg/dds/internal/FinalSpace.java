@@ -184,8 +184,7 @@ public final class FinalSpace implements IdCompressor {
     @Override
     public void allocate(JsonObject allocation, int sequenceNumber) throws ProtocolException {
         if (invalid) {
-            throw new ProtocolException(Fault.OPAQUE,
-                    "the id allocation cannot be applied, because an earlier one was invalid");
+            throw Fault.OPAQUE.exception("the id allocation cannot be applied, because an earlier one was invalid");
         }
         invalid = true;
         apply(allocation, sequenceNumber);

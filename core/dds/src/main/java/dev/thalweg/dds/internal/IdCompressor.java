@@ -33,4 +33,15 @@ public interface IdCompressor {
     /** Returns a text that is equal for compressors with the same allocations, or null if they are unknown. */
     @Nullable
     String allocations();
+
+    /** Returns a new compressor, or null if the program has none. */
+    static @Nullable IdCompressor of(Source source) {
+        return source.newCompressor();
+    }
+
+    /** The superclass of {@code ChannelTypes}. */
+    abstract class Source {
+        /** See {@link IdCompressor#of}. */
+        protected abstract @Nullable IdCompressor newCompressor();
+    }
 }

@@ -1,6 +1,5 @@
 package dev.thalweg.dds.internal;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelEvent;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;

@@ -37,8 +37,8 @@ public final class PlainValue {
         String type = wrapper.string("type");
         if (!type.equals(PLAIN)) {
             // Fluid's oldest clients wrote the type Shared.
-            throw new ProtocolException(type.equals("Shared") ? Fault.UNSUPPORTED : Fault.MALFORMED,
-                    "a value must be of type " + PLAIN + ", was " + type);
+            throw (type.equals("Shared") ? Fault.UNSUPPORTED : Fault.MALFORMED)
+                    .exception("a value must be of type " + PLAIN + ", was " + type);
         }
         JsonValue value = wrapper.get("value");
         return value == null ? JsonNull.NULL : value;

@@ -95,4 +95,15 @@ public final class Undoable {
     public void rolledBack() {
         rolledBack = true;
     }
+
+    /** Returns the relation of a revertible edit. */
+    public static Undoable of(Owner edit) {
+        return edit.undoable();
+    }
+
+    /** The superclass of the edits that applications can revert. */
+    public abstract static class Owner {
+        /** See {@link Undoable#of}. */
+        protected abstract Undoable undoable();
+    }
 }

@@ -1,8 +1,8 @@
 package dev.thalweg.dds.map;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.map.internal.MapKernel;
 import dev.thalweg.dds.map.internal.MapOperation;

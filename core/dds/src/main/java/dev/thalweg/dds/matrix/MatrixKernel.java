@@ -1,8 +1,8 @@
 package dev.thalweg.dds.matrix;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;

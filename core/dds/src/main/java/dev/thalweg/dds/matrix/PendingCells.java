@@ -1,5 +1,6 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.sequence.internal.Reconciliation;
 import dev.thalweg.dds.sequence.internal.Stamp;
 import dev.thalweg.json.JsonValue;
@@ -193,7 +194,7 @@ final class PendingCells {
                 write.afterRows = lastRows;
                 write.afterColumns = lastColumns;
                 last.ready = true;
-                matrix.driver().resubmit(last);
+                ChannelDriver.of(matrix).resubmit(last);
                 last = matrix.writing(0, 0, write.value);
                 last.write = write;
                 last.fills = write.fills();

@@ -1,6 +1,6 @@
 package dev.thalweg.dds.matrix;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Operations of this client on a {@link SharedMatrix} that can be reverted, whatever has been edited since. It is the
  * basis of undo managers. The matrix keeps removed rows and columns until {@link #discard} is called.
  */
-public final class Revertible {
+public final class Revertible extends Undoable.Owner {
     private sealed interface Change {}
 
     private record CellChange(Line row, Line column, ShownValue before, MatrixOperation made) implements Change {}
@@ -36,8 +36,8 @@ public final class Revertible {
         undoable = new Undoable(ChannelDriver.restores(matrix));
     }
 
-    /** Returns its relation to restores. Internal. */
-    public Undoable undoable() {
+    @Override
+    protected Undoable undoable() {
         return undoable;
     }
 

@@ -1,8 +1,8 @@
 package dev.thalweg.dds.matrix;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.json.JsonArray;
@@ -253,7 +253,7 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
             boolean rolledBack = placeholder.write == null && placeholder.stamps.isEmpty();
             MatrixOperation operation = placeholder.takeOver(kernel.rows);
             if (!rolledBack) {
-                driver().resubmit(operation);
+                ChannelDriver.of(this).resubmit(operation);
             }
         }
         deferred.clear();

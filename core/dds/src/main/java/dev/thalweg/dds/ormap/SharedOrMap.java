@@ -2,9 +2,9 @@ package dev.thalweg.dds.ormap;
 
 import dev.thalweg.crdt.GCounter;
 import dev.thalweg.crdt.HidingMap;
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedLattice;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.ormap.internal.OrMapKernel;
 import dev.thalweg.dds.ormap.internal.OrMapOperation;
 import dev.thalweg.dds.ormap.internal.OrMapSummary;
@@ -192,7 +192,7 @@ public final class SharedOrMap extends SharedLattice<OrMapOperation, OrMapEvent>
 
     private static ChannelType<SharedOrMap> type(OrMapMode mode, String url) {
         return ChannelType.of(url, "1",
-                (id, replica) -> new SharedOrMap(id, new OrMapKernel(mode, replica, mode.empty())),
+                (id, replica) -> new SharedOrMap(id, new OrMapKernel(mode, replica, OrMapValue.emptyMap(mode))),
                 (id, replica, summary) -> new SharedOrMap(id,
                         new OrMapKernel(mode, replica, OrMapSummary.read(summary, mode))));
     }

@@ -1,7 +1,6 @@
 package dev.thalweg.dds.queue;
 
 import dev.thalweg.dds.ChannelEvent;
-import dev.thalweg.dds.queue.internal.QueueOperation;
 import dev.thalweg.json.JsonValue;
 import org.jspecify.annotations.Nullable;
 
@@ -49,16 +48,22 @@ public sealed interface QueueEvent extends ChannelEvent {
     /**
      * This client's operation had no effect: the queue was empty, or the item to complete or release had already
      * returned to the queue.
+     *
+     * @param operation in the format of Fluid
      */
-    record Missed(QueueOperation operation) implements QueueEvent {
+    record Missed(JsonValue operation) implements QueueEvent {
         @Override
         public boolean local() {
             return true;
         }
     }
 
-    /** This client's operation was rolled back before it was sent. */
-    record Aborted(QueueOperation operation) implements QueueEvent {
+    /**
+     * This client's operation was rolled back before it was sent.
+     *
+     * @param operation in the format of Fluid
+     */
+    record Aborted(JsonValue operation) implements QueueEvent {
         @Override
         public boolean local() {
             return true;

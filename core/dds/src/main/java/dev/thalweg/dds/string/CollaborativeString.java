@@ -1,6 +1,6 @@
 package dev.thalweg.dds.string;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Restore;
 import dev.thalweg.json.JsonObject;
@@ -77,7 +77,7 @@ final class CollaborativeString extends AbstractText {
 
     @Override
     protected @Nullable DocumentUndo documentUndo() {
-        return string.documentUndo;
+        return string.documentUndo();
     }
 
     @Override

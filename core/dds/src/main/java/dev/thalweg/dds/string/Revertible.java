@@ -1,6 +1,6 @@
 package dev.thalweg.dds.string;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.sequence.internal.Tracked;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * An operation of this client on a {@link SharedString} that can be reverted, whatever has been edited since. It is the
  * basis of undo managers. The string keeps the removed text until {@link #discard} is called.
  */
-public final class Revertible {
+public final class Revertible extends Undoable.Owner {
     private final SharedString string;
     final List<Tracked> edits = new ArrayList<>();
     @Nullable
@@ -31,8 +31,8 @@ public final class Revertible {
         undoable = new Undoable(ChannelDriver.restores(string));
     }
 
-    /** Returns its relation to restores. Internal. */
-    public Undoable undoable() {
+    @Override
+    protected Undoable undoable() {
         return undoable;
     }
 

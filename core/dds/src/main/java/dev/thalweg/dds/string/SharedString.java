@@ -1,8 +1,8 @@
 package dev.thalweg.dds.string;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.Restore;
@@ -42,8 +42,6 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     /** The channel type, without write options. */
     public static final ChannelType<SharedString> TYPE = typeWith();
 
-    @Nullable
-    DocumentUndo documentUndo;
     private final StringKernel kernel;
     private final String replica;
     private final List<StringOperation> deferred = new ArrayList<>();
@@ -90,9 +88,10 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         return collaborative;
     }
 
-    /** Sets the stack of the document that records this string, or null. It is not API. */
-    public void shareUndo(@Nullable DocumentUndo undo) {
-        documentUndo = undo;
+    /** Returns the stack of the document that records this string, or null. */
+    @Nullable
+    DocumentUndo documentUndo() {
+        return observingUndo();
     }
 
     /** Returns the number of positions, including markers. */
@@ -446,7 +445,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
                 placeholder.stamps = List.of();
                 placeholder.interval = null;
                 placeholder.edits = List.of();
-                driver().resubmit(operation);
+                ChannelDriver.of(this).resubmit(operation);
             }
         }
         deferred.clear();

@@ -1,8 +1,8 @@
 package dev.thalweg.dds.string;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.EarlierView;

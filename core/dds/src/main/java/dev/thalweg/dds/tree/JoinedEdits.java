@@ -1,7 +1,7 @@
 package dev.thalweg.dds.tree;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Listener;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.JoiningHost;
 import dev.thalweg.dds.tree.internal.Commit;

@@ -1,10 +1,10 @@
 package dev.thalweg.dds.tree;
 
 import dev.thalweg.dds.ChannelAttributes;
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.CurrentEdit;
@@ -350,7 +350,7 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
         }
     }
 
-    private static final class Type implements ChannelType<SharedTree>, TreeChannelType {
+    private static final class Type implements TreeChannelType<SharedTree> {
         @Override
         public ChannelAttributes attributes() {
             return ChannelAttributes.of("https://graph.microsoft.com/types/tree", "0.0.0");
@@ -358,22 +358,21 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
 
         @Override
         public SharedTree create(String id, String replica) {
-            return create(id, replica, DocumentIds.alone(replica));
+            return create(id, DocumentIds.alone(replica));
         }
 
         @Override
-        public SharedTree create(String id, String replica, DocumentIds ids) {
+        public SharedTree create(String id, DocumentIds ids) {
             return new SharedTree(id, new TreeKernel(ids));
         }
 
         @Override
         public SharedTree load(String id, String replica, SummaryNode.Tree summary) throws ProtocolException {
-            return load(id, replica, summary, DocumentIds.alone(replica));
+            return load(id, summary, DocumentIds.alone(replica));
         }
 
         @Override
-        public SharedTree load(String id, String replica, SummaryNode.Tree summary, DocumentIds ids)
-                throws ProtocolException {
+        public SharedTree load(String id, SummaryNode.Tree summary, DocumentIds ids) throws ProtocolException {
             return new SharedTree(id, TreeKernel.load(summary, ids));
         }
 

@@ -1,6 +1,6 @@
 package dev.thalweg.dds.tree;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.tree.internal.Commit;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * An edit or a transaction of this client. To undo it later, call {@link #retain} in the listener that receives it.
  * {@link TreeHistory} does that for most applications.
  */
-public final class TreeCommit {
+public final class TreeCommit extends Commit.Owner {
     /** Why a commit was made. */
     public enum Kind {
         /** An edit or a transaction. */
@@ -36,8 +36,8 @@ public final class TreeCommit {
         commit.undoable = undoable;
     }
 
-    /** Returns its relation to restores. Internal. */
-    public Undoable undoable() {
+    @Override
+    protected Undoable undoable() {
         return undoable;
     }
 
@@ -46,8 +46,8 @@ public final class TreeCommit {
         return commit.offStack && kind == Kind.EDIT;
     }
 
-    /** Returns the commit if only one stack has retained it, which may then change what undoes it. Not API. */
-    public @Nullable Commit unshared() {
+    @Override
+    protected @Nullable Commit unshared() {
         return retained == 1 ? commit : null;
     }
 

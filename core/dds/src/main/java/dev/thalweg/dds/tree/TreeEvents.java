@@ -1,6 +1,6 @@
 package dev.thalweg.dds.tree;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.internal.PostponingHost;
 import dev.thalweg.dds.tree.internal.Node;

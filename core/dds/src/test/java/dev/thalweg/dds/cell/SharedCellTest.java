@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.thalweg.dds.RecordingHost;
 import dev.thalweg.dds.cell.CellEvent.Deleted;
 import dev.thalweg.dds.cell.CellEvent.ValueChanged;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -21,7 +22,7 @@ class SharedCellTest {
     private final List<CellEvent> events = new ArrayList<>();
 
     SharedCellTest() {
-        cell.driver().bind(host);
+        ChannelDriver.of(cell).bind(host);
         cell.subscribe(events::add);
     }
 
@@ -43,7 +44,7 @@ class SharedCellTest {
         host.remote(cell, "{\"type\":\"setCell\",\"value\":{\"value\":\"theirs\"}}");
         assertThat(events).isEmpty();
         assertThat(cell.get()).isEqualTo(JsonValue.of("mine"));
-        assertThat(cell.driver().summarize().text("header")).isEqualTo("{\"value\":\"theirs\"}");
+        assertThat(ChannelDriver.of(cell).summarize().text("header")).isEqualTo("{\"value\":\"theirs\"}");
         host.acknowledge(cell);
         assertThat(events).isEmpty();
         assertThat(cell.pending()).isFalse();
@@ -66,22 +67,23 @@ class SharedCellTest {
 
     @Test
     void distinguishesEmptyCellFromNull() throws Exception {
-        assertThat(cell.driver().summarize().text("header")).isEqualTo("{}");
-        assertThat(SharedCell.TYPE.load("cell", "r", cell.driver().summarize()).empty()).isTrue();
+        assertThat(ChannelDriver.of(cell).summarize().text("header")).isEqualTo("{}");
+        assertThat(SharedCell.TYPE.load("cell", "r", ChannelDriver.of(cell).summarize()).empty()).isTrue();
         host.remote(cell, "{\"type\":\"setCell\",\"value\":{\"value\":null}}");
         assertThat(cell.empty()).isFalse();
-        assertThat(cell.driver().summarize().text("header")).isEqualTo("{\"value\":null}");
-        assertThat(SharedCell.TYPE.load("cell", "r", cell.driver().summarize()).get()).isEqualTo(JsonNull.NULL);
+        assertThat(ChannelDriver.of(cell).summarize().text("header")).isEqualTo("{\"value\":null}");
+        assertThat(SharedCell.TYPE.load("cell", "r", ChannelDriver.of(cell).summarize()).get())
+                .isEqualTo(JsonNull.NULL);
     }
 
     @Test
     void detachedEditsTakeEffectImmediately() {
         SharedCell detached = SharedCell.TYPE.create("cell", "r");
-        detached.driver().bind(RecordingHost.detached());
+        ChannelDriver.of(detached).bind(RecordingHost.detached());
         detached.set(JsonValue.of(1));
-        assertThat(detached.driver().summarize().text("header")).isEqualTo("{\"value\":1}");
+        assertThat(ChannelDriver.of(detached).summarize().text("header")).isEqualTo("{\"value\":1}");
         detached.delete();
-        assertThat(detached.driver().summarize().text("header")).isEqualTo("{}");
+        assertThat(ChannelDriver.of(detached).summarize().text("header")).isEqualTo("{}");
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.thalweg.dds.claims.ClaimOutcome.AlreadyClaimed;
 import dev.thalweg.dds.claims.ClaimOutcome.AlreadyPending;
 import dev.thalweg.dds.claims.ClaimOutcome.Lost;
 import dev.thalweg.dds.claims.ClaimOutcome.Unknown;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -30,7 +31,7 @@ class SharedClaimsTest {
     private final List<ClaimsEvent> events = new ArrayList<>();
 
     SharedClaimsTest() {
-        claims.driver().bind(host);
+        ChannelDriver.of(claims).bind(host);
         claims.subscribe(events::add);
     }
 
@@ -129,7 +130,7 @@ class SharedClaimsTest {
         assertThat(claims.keys()).isEmpty();
         assertThat(outcomes).containsExactly(new Accepted(A), new Accepted(JsonNull.NULL));
         assertThat(events).last().isEqualTo(new ClaimsEvent.Released("gate", A, true));
-        assertThat(claims.driver().summarize().text("header")).isEqualTo("{\"claims\":[],\"version\":1}");
+        assertThat(ChannelDriver.of(claims).summarize().text("header")).isEqualTo("{\"claims\":[],\"version\":1}");
         host.remote(claims, claim("gate", "\"B\"", 0));
         assertThat(claims.holder("gate")).isEqualTo(B);
     }
@@ -148,7 +149,7 @@ class SharedClaimsTest {
     void referenceAndResultSurviveReconnect() throws Exception {
         host.remote(claims, claim("gate", "\"B\"", 0));
         claims.compareAndSet("gate", A, outcomes::add);
-        claims.driver().resubmit(host.pending.removeFirst());
+        ChannelDriver.of(claims).resubmit(host.pending.removeFirst());
         assertThat(host.sent).hasSize(2).containsOnly(claim("gate", "\"A\"", 1));
         host.remote(claims, claim("gate", "\"C\"", 1));
         host.acknowledge(claims);
@@ -164,7 +165,7 @@ class SharedClaimsTest {
         assertThat(claims.pending("levee")).isFalse();
         assertThat(claims.pending("gate")).isTrue();
         assertThat(events).last().isEqualTo(new ClaimsEvent.Aborted("levee", A));
-        claims.driver().check();
+        ChannelDriver.of(claims).check();
     }
 
     @Test
@@ -172,8 +173,8 @@ class SharedClaimsTest {
         claims.claim("gate", A, outcomes::add);
         claims.claim("levee", A, outcomes::add);
         host.acknowledge(claims);
-        claims.driver().close("the dam broke");
-        claims.driver().close("the dam broke");
+        ChannelDriver.of(claims).close("the dam broke");
+        ChannelDriver.of(claims).close("the dam broke");
         assertThat(outcomes).containsExactly(new Accepted(A), new Unknown("the dam broke"));
         host.acknowledge(claims);
         assertThat(outcomes).hasSize(2);
@@ -186,7 +187,8 @@ class SharedClaimsTest {
             throw new UnsupportedOperationException("mine");
         });
         claims.claim("levee", A, outcomes::add);
-        assertThatThrownBy(() -> claims.driver().close("disposed")).isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(() -> ChannelDriver.of(claims).close("disposed"))
+                .isInstanceOf(UnsupportedOperationException.class);
         assertThat(outcomes).containsExactly(new Unknown("disposed"));
     }
 
@@ -214,15 +216,15 @@ class SharedClaimsTest {
     void detachedClaimIsAcceptedImmediately() throws Exception {
         SharedClaims detached = SharedClaims.TYPE.create("stations", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.driver().bind(detachedHost);
+        ChannelDriver.of(detached).bind(detachedHost);
         detached.claim("pump", A, outcomes::add);
         assertThat(outcomes).containsExactly(new Accepted(A));
         assertThat(detachedHost.sent).isEmpty();
-        assertThat(detached.driver().summarize().text("header")).isEqualTo(
+        assertThat(ChannelDriver.of(detached).summarize().text("header")).isEqualTo(
                 "{\"claims\":[{\"key\":\"pump\",\"sequenceNumber\":0,\"value\":\"A\"}],\"version\":1}");
-        SharedClaims loaded = SharedClaims.TYPE.load("stations", "b", detached.driver().summarize());
+        SharedClaims loaded = SharedClaims.TYPE.load("stations", "b", ChannelDriver.of(detached).summarize());
         RecordingHost there = new RecordingHost();
-        loaded.driver().bind(there);
+        ChannelDriver.of(loaded).bind(there);
         loaded.compareAndSet("pump", B, outcomes::add);
         there.acknowledge(loaded);
         assertThat(loaded.holder("pump")).isEqualTo(B);

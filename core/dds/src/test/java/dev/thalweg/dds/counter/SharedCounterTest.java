@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
 import dev.thalweg.dds.counter.CounterEvent.Incremented;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.internal.SummaryBuilder;
@@ -18,7 +19,7 @@ class SharedCounterTest {
     private final List<CounterEvent> events = new ArrayList<>();
 
     SharedCounterTest() {
-        counter.driver().bind(host);
+        ChannelDriver.of(counter).bind(host);
         counter.subscribe(events::add);
     }
 
@@ -37,7 +38,7 @@ class SharedCounterTest {
         assertThat(counter.sequencedValue()).isEqualTo(14);
         host.acknowledge(counter);
         assertThat(counter.value()).isEqualTo(13).isEqualTo(counter.sequencedValue());
-        counter.driver().check();
+        ChannelDriver.of(counter).check();
     }
 
     @Test
@@ -48,7 +49,7 @@ class SharedCounterTest {
         assertThat(events).endsWith(new Incremented(-2, 5, true));
         host.rollback(counter);
         assertThat(counter.value()).isZero();
-        counter.driver().check();
+        ChannelDriver.of(counter).check();
     }
 
     @Test
@@ -56,8 +57,9 @@ class SharedCounterTest {
         counter.increment(7);
         host.acknowledge(counter);
         counter.increment(1);
-        assertThat(counter.driver().summarize().text("header")).isEqualTo("{\"value\":7}");
-        assertThat(SharedCounter.TYPE.load("counter", "r2", counter.driver().summarize()).value()).isEqualTo(7);
+        assertThat(ChannelDriver.of(counter).summarize().text("header")).isEqualTo("{\"value\":7}");
+        assertThat(SharedCounter.TYPE.load("counter", "r2", ChannelDriver.of(counter).summarize()).value())
+                .isEqualTo(7);
     }
 
     @Test

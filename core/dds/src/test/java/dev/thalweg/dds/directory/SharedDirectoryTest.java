@@ -10,6 +10,7 @@ import dev.thalweg.dds.directory.DirectoryEvent.SubDirectoryCreated;
 import dev.thalweg.dds.directory.DirectoryEvent.SubDirectoryDeleted;
 import dev.thalweg.dds.directory.DirectoryEvent.Undisposed;
 import dev.thalweg.dds.directory.DirectoryEvent.ValueChanged;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonValue;
@@ -31,7 +32,7 @@ class SharedDirectoryTest {
     private int sequenceNumber;
 
     SharedDirectoryTest() {
-        tree.driver().bind(host);
+        ChannelDriver.of(tree).bind(host);
         tree.subscribe(events::add);
     }
 
@@ -128,7 +129,7 @@ class SharedDirectoryTest {
         assertThat(tree.snapshot().toJson())
                 .isEqualTo("{\"storage\":{},\"subdirectories\":{\"a\":{\"storage\":{\"k\":2,\"l\":3},"
                         + "\"subdirectories\":{}}}}");
-        tree.driver().check();
+        ChannelDriver.of(tree).check();
     }
 
     @Test
@@ -147,7 +148,7 @@ class SharedDirectoryTest {
         assertThat(header()).isEqualTo("{\"ci\":{\"csn\":0,\"ccIds\":[]},\"subdirectories\":{\"a\":{\"ci\":{\"csn\":1,"
                 + "\"ccIds\":[\"other\",\"me\"]},\"storage\":{\"theirs\":{\"type\":\"Plain\",\"value\":2},"
                 + "\"mine\":{\"type\":\"Plain\",\"value\":1}}}}}");
-        tree.driver().check();
+        ChannelDriver.of(tree).check();
     }
 
     @Test
@@ -169,7 +170,7 @@ class SharedDirectoryTest {
         assertThat(events).isEmpty();
         assertThat(tree.getSubDirectory("a").size()).isZero();
         assertThat(tree.getSubDirectory("a")).isNotSameAs(a);
-        tree.driver().check();
+        ChannelDriver.of(tree).check();
     }
 
     @Test
@@ -185,7 +186,7 @@ class SharedDirectoryTest {
         assertThat(events).isEmpty();
         assertThat(tree.getSubDirectory("a").getSubDirectory("b")).isSameAs(mine);
         assertThat(mine.get("k")).isEqualTo(ONE);
-        tree.driver().check();
+        ChannelDriver.of(tree).check();
     }
 
     @Test
@@ -200,11 +201,11 @@ class SharedDirectoryTest {
         host.sent.clear();
         List<ChannelOperation> pending = List.copyOf(host.pending);
         host.pending.clear();
-        pending.forEach(tree.driver()::resubmit);
+        pending.forEach(ChannelDriver.of(tree)::resubmit);
         assertThat(host.sent).containsExactly(
                 "{\"key\":\"k\",\"path\":\"/\",\"type\":\"set\",\"value\":{\"type\":\"Plain\",\"value\":1}}");
         acknowledge("me");
-        tree.driver().check();
+        ChannelDriver.of(tree).check();
     }
 
     @Test
@@ -223,7 +224,7 @@ class SharedDirectoryTest {
         assertThat(tree.getSubDirectory("a")).isSameAs(a);
         assertThat(a.keys()).containsExactly("k");
         acknowledge("me");
-        tree.driver().check();
+        ChannelDriver.of(tree).check();
 
         Directory b = tree.createSubDirectory("b");
         remote("other", 5, create("/", "b"));
@@ -236,13 +237,13 @@ class SharedDirectoryTest {
         remote("other", 9, delete("/", "b"));
         List<ChannelOperation> pending = List.copyOf(host.pending);
         host.pending.clear();
-        pending.forEach(tree.driver()::resubmit);
+        pending.forEach(ChannelDriver.of(tree)::resubmit);
         events.clear();
         tree.connectionChanged(true, "me2");
         assertThat(events).containsExactly(new Undisposed(b, true));
         assertThat(tree.hasSubDirectory("b")).isTrue();
         acknowledge("me2");
-        tree.driver().check();
+        ChannelDriver.of(tree).check();
     }
 
     @Test
@@ -279,45 +280,45 @@ class SharedDirectoryTest {
                 new SubDirectoryDeleted(again, true), new Disposed(again, true), new Undisposed(a, true),
                 new SubDirectoryCreated(a, true));
         assertThat(tree.snapshot().toJson()).isEqualTo(before);
-        tree.driver().check();
+        ChannelDriver.of(tree).check();
     }
 
     @Test
     void detachedEditsTakeEffectImmediately() throws Exception {
         SharedDirectory detached = SharedDirectory.TYPE.create("tree", "r");
-        detached.driver().bind(RecordingHost.detached());
+        ChannelDriver.of(detached).bind(RecordingHost.detached());
         Directory a = detached.createSubDirectory("a");
         a.set("k", ONE);
         detached.createSubDirectory("b");
         assertThat(detached.deleteSubDirectory("b")).isTrue();
         assertThat(detached.delete("none")).isFalse();
         detached.clear();
-        assertThat(detached.driver().summarize().text("header"))
+        assertThat(ChannelDriver.of(detached).summarize().text("header"))
                 .isEqualTo("{\"blobs\":[],\"content\":{\"ci\":{\"csn\":0,"
                         + "\"ccIds\":[]},\"subdirectories\":{\"a\":{\"ci\":{\"csn\":0,\"ccIds\":[\"detached\"]},\"storage\":"
                         + "{\"k\":{\"type\":\"Plain\",\"value\":1}}}}}}");
-        detached.driver().check();
-        SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", detached.driver().summarize());
-        assertThat(loaded.driver().summarize()).isEqualTo(detached.driver().summarize());
+        ChannelDriver.of(detached).check();
+        SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", ChannelDriver.of(detached).summarize());
+        assertThat(ChannelDriver.of(loaded).summarize()).isEqualTo(ChannelDriver.of(detached).summarize());
     }
 
     @Test
     void largeValuesHaveSeparateBlobs() throws Exception {
         SharedDirectory large = SharedDirectory.TYPE.create("tree", "r");
-        large.driver().bind(RecordingHost.detached());
+        ChannelDriver.of(large).bind(RecordingHost.detached());
         String text = "x".repeat(8190);
         Directory a = large.createSubDirectory("a");
         a.createSubDirectory("below").set("k", JsonValue.of(text));
         large.createSubDirectory("b").set("k", JsonValue.of(text));
         a.set("small", JsonValue.of(text.substring(1)));
-        SummaryNode.Tree summary = large.driver().summarize();
+        SummaryNode.Tree summary = ChannelDriver.of(large).summarize();
         assertThat(summary.text("blob0")).startsWith("{\"subdirectories\":{\"b\":{\"storage\":{\"k\":");
         assertThat(summary.text("blob1"))
                 .startsWith("{\"subdirectories\":{\"a\":{\"subdirectories\":{\"below\":{\"storage\":{\"k\":");
         assertThat(summary.entries()).containsOnlyKeys("blob0", "blob1", "header");
         SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", summary);
         assertThat(loaded.snapshot()).isEqualTo(large.snapshot());
-        assertThat(loaded.driver().summarize()).isEqualTo(summary);
+        assertThat(ChannelDriver.of(loaded).summarize()).isEqualTo(summary);
     }
 
     @Test
@@ -359,7 +360,7 @@ class SharedDirectoryTest {
         acknowledge("me");
         Directory last = deepest;
         assertThatThrownBy(() -> last.createSubDirectory("d")).isInstanceOf(IllegalArgumentException.class);
-        SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", tree.driver().summarize());
+        SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", ChannelDriver.of(tree).summarize());
         assertThat(loaded.getWorkingDirectory(deepest.path()).get("k")).isEqualTo(ONE);
         assertThat(loaded.snapshot()).isEqualTo(tree.snapshot());
     }
@@ -367,7 +368,7 @@ class SharedDirectoryTest {
     @Test
     void listenersMayEditChangedDirectory() {
         SharedDirectory other = SharedDirectory.TYPE.create("tree", "r");
-        other.driver().bind(new RecordingHost());
+        ChannelDriver.of(other).bind(new RecordingHost());
         other.subscribe(event -> {
             if (event instanceof SubDirectoryCreated created && created.directory().path().equals("/a")) {
                 other.deleteSubDirectory("a");
@@ -375,7 +376,7 @@ class SharedDirectoryTest {
         });
         Directory made = other.createSubDirectory("a");
         assertThat(made.disposed()).isTrue();
-        other.driver().check();
+        ChannelDriver.of(other).check();
     }
 
     @Test
@@ -400,7 +401,7 @@ class SharedDirectoryTest {
         while (!host.pending.isEmpty()) {
             acknowledge("me");
         }
-        tree.driver().check();
+        ChannelDriver.of(tree).check();
     }
 
     private SharedDirectory load(String header) throws Exception {
@@ -408,7 +409,7 @@ class SharedDirectoryTest {
     }
 
     private String header() {
-        String header = tree.driver().summarize().text("header");
+        String header = ChannelDriver.of(tree).summarize().text("header");
         String start = "{\"blobs\":[],\"content\":";
         assertThat(header).startsWith(start);
         return header.substring(start.length(), header.length() - 1);
@@ -452,6 +453,6 @@ class SharedDirectoryTest {
     private void process(String client, int reference, JsonValue contents, @Nullable ChannelOperation own)
             throws Exception {
         sequenceNumber++;
-        tree.driver().process(contents, new OperationContext(sequenceNumber, reference, 0, client), own);
+        ChannelDriver.of(tree).process(contents, new OperationContext(sequenceNumber, reference, 0, client), own);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.internal.SummaryBuilder;
@@ -21,7 +22,7 @@ class SharedGCounterTest {
     private final List<GCounterEvent> events = new ArrayList<>();
 
     SharedGCounterTest() {
-        counter.driver().bind(host);
+        ChannelDriver.of(counter).bind(host);
         counter.subscribe(events::add);
     }
 
@@ -49,16 +50,17 @@ class SharedGCounterTest {
         host.rollback(counter);
         assertThat(counter.value()).isEqualTo(35);
         assertThat(events).last().isEqualTo(new GCounterEvent.Incremented(-2, 35, true));
-        counter.driver().check();
+        ChannelDriver.of(counter).check();
     }
 
     @Test
     void otherClientContinuesFromSummary() throws Exception {
         host.remote(counter, OTHER_ADDS_30);
         counter.increment(7);
-        assertThat(counter.driver().summarize().text("header")).isEqualTo("{\"state\":{\"b\":30},\"version\":1}");
-        SharedGCounter loaded = SharedGCounter.TYPE.load("counter", "c", counter.driver().summarize());
-        loaded.driver().bind(RecordingHost.detached());
+        assertThat(ChannelDriver.of(counter).summarize().text("header"))
+                .isEqualTo("{\"state\":{\"b\":30},\"version\":1}");
+        SharedGCounter loaded = SharedGCounter.TYPE.load("counter", "c", ChannelDriver.of(counter).summarize());
+        ChannelDriver.of(loaded).bind(RecordingHost.detached());
         loaded.increment(1);
         assertThat(loaded.sequencedValue()).isEqualTo(31);
         assertThat(loaded.merge(JsonValue.parse(host.sent.get(0)))).isTrue();
@@ -85,9 +87,9 @@ class SharedGCounterTest {
         "{\"type\":\"increment\",\"amount\":1,\"delta\":[]}",
         "{\"type\":\"increment\",\"amount\":1}"})
     void whatCannotBeReadChangesNothing(String contents) {
-        String before = counter.driver().summarize().toString();
+        String before = ChannelDriver.of(counter).summarize().toString();
         assertThatThrownBy(() -> host.remote(counter, contents)).isInstanceOf(ProtocolException.class);
-        assertThat(counter.driver().summarize()).hasToString(before);
+        assertThat(ChannelDriver.of(counter).summarize()).hasToString(before);
         assertThat(events).isEmpty();
     }
 

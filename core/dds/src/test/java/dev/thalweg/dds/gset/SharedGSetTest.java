@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
 import dev.thalweg.dds.SetEvent;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.internal.SummaryBuilder;
@@ -22,7 +23,7 @@ class SharedGSetTest {
     private final List<SetEvent> events = new ArrayList<>();
 
     SharedGSetTest() {
-        set.driver().bind(host);
+        ChannelDriver.of(set).bind(host);
         set.subscribe(events::add);
     }
 
@@ -51,16 +52,16 @@ class SharedGSetTest {
         assertThat(set.elements()).containsExactly("fig");
         assertThat(events).containsExactly(new SetEvent.Added("fig", true), new SetEvent.Added("plum", true),
                 new SetEvent.Removed("plum", true));
-        set.driver().check();
+        ChannelDriver.of(set).check();
     }
 
     @Test
     void otherClientContinuesFromSummary() throws Exception {
         host.remote(set, OTHER_ADDS_FIG);
         set.add("plum");
-        assertThat(set.driver().summarize().text("header")).isEqualTo("{\"state\":[\"fig\"],\"version\":1}");
-        SharedGSet loaded = SharedGSet.TYPE.load("set", "c", set.driver().summarize());
-        loaded.driver().bind(RecordingHost.detached());
+        assertThat(ChannelDriver.of(set).summarize().text("header")).isEqualTo("{\"state\":[\"fig\"],\"version\":1}");
+        SharedGSet loaded = SharedGSet.TYPE.load("set", "c", ChannelDriver.of(set).summarize());
+        ChannelDriver.of(loaded).bind(RecordingHost.detached());
         loaded.add("apple");
         assertThat(loaded.sequencedElements()).containsExactly("apple", "fig");
     }
@@ -74,9 +75,9 @@ class SharedGSetTest {
         "{\"type\":\"remove\",\"element\":\"fig\",\"delta\":[\"fig\"]}",
         "{\"type\":\"add\",\"element\":\"fig\",\"delta\":{}}"})
     void whatCannotBeReadChangesNothing(String contents) {
-        String before = set.driver().summarize().toString();
+        String before = ChannelDriver.of(set).summarize().toString();
         assertThatThrownBy(() -> host.remote(set, contents)).isInstanceOf(ProtocolException.class);
-        assertThat(set.driver().summarize()).hasToString(before);
+        assertThat(ChannelDriver.of(set).summarize()).hasToString(before);
         assertThat(events).isEmpty();
     }
 

@@ -16,7 +16,7 @@ class OperationObserverTest {
     private final List<Object> events = new ArrayList<>();
 
     OperationObserverTest() {
-        counter.driver().bind(host);
+        ChannelDriver.of(counter).bind(host);
         counter.subscribe(events::add);
     }
 
@@ -38,7 +38,7 @@ class OperationObserverTest {
 
     @Test
     void notifiesListenersDespiteObserverException() {
-        counter.driver().observe(new Failing());
+        ChannelDriver.observe(counter, new Failing());
         assertThatThrownBy(() -> host.remote(counter, "{\"type\":\"increment\",\"incrementAmount\":2}"))
                 .isInstanceOf(UnsupportedOperationException.class).hasMessage("sequenced");
         assertThat(counter.value()).isEqualTo(2);

@@ -3,6 +3,7 @@ package dev.thalweg.dds.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.RecordingHost;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ class SharedMapPropertiesTest {
         private final SharedMap map = SharedMap.TYPE.create("map", "r");
 
         Client() {
-            map.driver().bind(host);
+            ChannelDriver.of(map).bind(host);
             map.subscribe(events::add);
         }
 

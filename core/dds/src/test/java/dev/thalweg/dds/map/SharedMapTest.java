@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.MapEvent.Cleared;
 import dev.thalweg.dds.map.MapEvent.ValueChanged;
 import dev.thalweg.json.JsonNull;
@@ -23,7 +24,7 @@ class SharedMapTest {
     private final List<MapEvent> events = new ArrayList<>();
 
     SharedMapTest() {
-        map.driver().bind(host);
+        ChannelDriver.of(map).bind(host);
         map.subscribe(events::add);
     }
 
@@ -63,7 +64,7 @@ class SharedMapTest {
         assertThat(map.get("k")).isEqualTo(JsonValue.of("mine"));
         host.acknowledge(map);
         assertThat(map.get("k")).isEqualTo(JsonValue.of("mine"));
-        map.driver().check();
+        ChannelDriver.of(map).check();
     }
 
     @Test
@@ -104,7 +105,7 @@ class SharedMapTest {
         host.rollback(map);
         host.rollback(map);
         assertThat(map.keys()).containsExactly("d", "k");
-        map.driver().check();
+        ChannelDriver.of(map).check();
     }
 
     @Test
@@ -125,7 +126,7 @@ class SharedMapTest {
         assertThat(map.snapshot().toJson()).isEqualTo("{\"a\":1,\"b\":2}");
         host.rollback(map);
         assertThat(map.snapshot().toJson()).isEqualTo("{\"a\":1}");
-        map.driver().check();
+        ChannelDriver.of(map).check();
     }
 
     @Test
@@ -152,13 +153,13 @@ class SharedMapTest {
             host.acknowledge(map);
         }
         assertThat(map.size()).isEqualTo(many + 1);
-        map.driver().check();
+        ChannelDriver.of(map).check();
     }
 
     @Test
     void detachedEditsTakeEffectImmediately() {
         SharedMap detached = SharedMap.TYPE.create("map", "r");
-        detached.driver().bind(RecordingHost.detached());
+        ChannelDriver.of(detached).bind(RecordingHost.detached());
         List<MapEvent> received = new ArrayList<>();
         detached.subscribe(received::add);
         detached.set("k", JsonValue.of(1));
@@ -169,7 +170,7 @@ class SharedMapTest {
         assertThat(received).containsExactly(new ValueChanged("k", null, true),
                 new ValueChanged("k", JsonValue.of(1), true), new ValueChanged("k", null, true), new Cleared(true),
                 new ValueChanged("k", JsonNull.NULL, true));
-        assertThat(detached.driver().summarize().text("header")).isEqualTo("{\"blobs\":[],\"content\":{}}");
+        assertThat(ChannelDriver.of(detached).summarize().text("header")).isEqualTo("{\"blobs\":[],\"content\":{}}");
     }
 
     @Test
@@ -190,7 +191,7 @@ class SharedMapTest {
         remote("{\"type\":\"set\",\"key\":\"9\",\"value\":{\"type\":\"Plain\",\"value\":3}}");
         remote("{\"type\":\"set\",\"key\":\"09\",\"value\":{\"type\":\"Plain\",\"value\":4}}");
         map.set("pending", JsonValue.of(1));
-        assertThat(map.driver().summarize().text("header")).isEqualTo("{\"blobs\":[],\"content\":{"
+        assertThat(ChannelDriver.of(map).summarize().text("header")).isEqualTo("{\"blobs\":[],\"content\":{"
                 + "\"9\":{\"type\":\"Plain\",\"value\":3},\"10\":{\"type\":\"Plain\",\"value\":2},"
                 + "\"b\":{\"type\":\"Plain\",\"value\":1},\"09\":{\"type\":\"Plain\",\"value\":4}}}");
     }
@@ -198,12 +199,12 @@ class SharedMapTest {
     @Test
     void splitsLargeSummaries() throws Exception {
         SharedMap large = SharedMap.TYPE.create("map", "r");
-        large.driver().bind(RecordingHost.detached());
+        ChannelDriver.of(large).bind(RecordingHost.detached());
         large.set("alone", JsonValue.of("x".repeat(8190)));
         for (int i = 0; i < 5; i++) {
             large.set("k" + i, JsonValue.of("y".repeat(5000)));
         }
-        SummaryNode.Tree summary = large.driver().summarize();
+        SummaryNode.Tree summary = ChannelDriver.of(large).summarize();
         assertThat(summary.entries().keySet()).containsExactly("blob0", "blob1", "header");
         assertThat(((JsonObject) JsonValue.parse(summary.text("blob1"))).size()).isEqualTo(3);
         SharedMap loaded = SharedMap.TYPE.load("map", "r2", summary);

@@ -3,6 +3,7 @@ package dev.thalweg.dds.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
@@ -33,7 +34,7 @@ class MatrixSummaryTest {
         SharedMatrix matrix = load("{'json':[1,2],'seq':8,'client':'other'}", CELLS);
         assertThat(matrix.snapshot().toJson()).isEqualTo("""
                 {"rowCount":2,"colCount":10001,"cells":[[0,10000,"top"],[1,10000,"bottom"]]}""");
-        SummaryNode.Tree written = matrix.driver().summarize();
+        SummaryNode.Tree written = ChannelDriver.of(matrix).summarize();
         assertThat(written.tree("cols").tree("segments").text("body_0")).isNull();
         assertThat(written.tree("rows").tree("segments").text("header")).contains("\"seq\":8,\"client\":\"other\"");
         assertThat(SharedMatrix.TYPE.load("table", "reader", written).snapshot()).isEqualTo(matrix.snapshot());
@@ -47,7 +48,7 @@ class MatrixSummaryTest {
         for (int row = 0; row < 70_000; row++) {
             matrix.setCell(row, row % 3, JsonValue.of(row));
         }
-        assertThat(SharedMatrix.TYPE.load("table", "reader", matrix.driver().summarize()).snapshot())
+        assertThat(SharedMatrix.TYPE.load("table", "reader", ChannelDriver.of(matrix).summarize()).snapshot())
                 .isEqualTo(matrix.snapshot());
     }
 

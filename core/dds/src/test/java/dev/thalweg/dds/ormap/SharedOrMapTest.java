@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.ormap.OrMapEvent.Opened;
 import dev.thalweg.dds.ormap.OrMapEvent.Removed;
 import dev.thalweg.dds.ormap.OrMapEvent.Striking;
@@ -32,7 +33,7 @@ class SharedOrMapTest {
 
         Client(String name, SharedOrMap map) {
             this.map = map;
-            map.driver().bind(host);
+            ChannelDriver.of(map).bind(host);
             map.subscribe(events::add);
         }
 
@@ -47,8 +48,8 @@ class SharedOrMapTest {
         String contents = author.next();
         author.host.acknowledge(author.map);
         other.host.remote(other.map, contents);
-        author.map.driver().check();
-        other.map.driver().check();
+        ChannelDriver.of(author.map).check();
+        ChannelDriver.of(other.map).check();
     }
 
     /** Adds a key that both clients know. */
@@ -211,7 +212,7 @@ class SharedOrMapTest {
         assertThat(a.events).endsWith(new Striking("spoil", true, true), new Removed("spoil", false));
         order(a, b);
         assertThat(a.events).hasSize(3);
-        assertThat(a.map.driver().summarize()).isEqualTo(b.map.driver().summarize());
+        assertThat(ChannelDriver.of(a.map).summarize()).isEqualTo(ChannelDriver.of(b.map).summarize());
     }
 
     @Test
@@ -226,7 +227,7 @@ class SharedOrMapTest {
             assertThat(b.map.merge(JsonValue.parse(contents))).isFalse();
         }
         assertThat(b.map.count("spoil")).isEqualTo(13);
-        b.map.driver().check();
+        ChannelDriver.of(b.map).check();
     }
 
     @Test
@@ -251,7 +252,7 @@ class SharedOrMapTest {
         a.host.remote(a.map, remote);
         for (int i = 0; i < 3; i++) {
             a.host.rollback(a.map);
-            a.map.driver().check();
+            ChannelDriver.of(a.map).check();
         }
         assertThat(a.events).endsWith(new Removed("wash", true), new Striking("spoil", false, true),
                 new Tallied("spoil", -3, 12, true));
@@ -266,18 +267,18 @@ class SharedOrMapTest {
         a.map.remove("spoil");
         order(a, b);
         a.map.increment("wash", 1);
-        SharedOrMap loaded = SharedOrMap.TALLY.load("ledger", "c", a.map.driver().summarize());
-        loaded.driver().bind(new RecordingHost());
+        SharedOrMap loaded = SharedOrMap.TALLY.load("ledger", "c", ChannelDriver.of(a.map).summarize());
+        ChannelDriver.of(loaded).bind(new RecordingHost());
         assertThat(loaded.keys()).isEmpty();
-        assertThat(loaded.driver().summarize()).isEqualTo(b.map.driver().summarize());
+        assertThat(ChannelDriver.of(loaded).summarize()).isEqualTo(ChannelDriver.of(b.map).summarize());
         loaded.increment("spoil", 5);
         assertThat(loaded.count("spoil")).isEqualTo(17);
-        loaded.driver().check();
+        ChannelDriver.of(loaded).check();
     }
 
     @Test
     void rejectsSummaryOfOtherMode() {
-        assertThatThrownBy(() -> SharedOrMap.REGISTER.load("ledger", "c", a.map.driver().summarize()))
+        assertThatThrownBy(() -> SharedOrMap.REGISTER.load("ledger", "c", ChannelDriver.of(a.map).summarize()))
                 .isInstanceOf(ProtocolException.class).hasMessageContaining("mode must be register, was tally");
         assertThatThrownBy(() -> a.map.set("spoil", JsonNull.NULL)).isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("tally");
@@ -289,7 +290,7 @@ class SharedOrMapTest {
     void detachedEditsSendNoOperations() {
         SharedOrMap detached = SharedOrMap.TALLY.create("ledger", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.driver().bind(detachedHost);
+        ChannelDriver.of(detached).bind(detachedHost);
         detached.increment("spoil", 18);
         detached.increment("wash", 12);
         detached.remove("wash");
@@ -361,7 +362,7 @@ class SharedOrMapTest {
         }
         c.map.remove("x");
         order(c, d);
-        Client loaded = new Client("a0", SharedOrMap.REGISTER.load("pens", "a0", c.map.driver().summarize()));
+        Client loaded = new Client("a0", SharedOrMap.REGISTER.load("pens", "a0", ChannelDriver.of(c.map).summarize()));
         loaded.map.set("x", JsonValue.of("mine"));
         order(loaded, c);
         assertThat(c.map.register("x")).isEqualTo(JsonValue.of("mine"));
@@ -392,7 +393,7 @@ class SharedOrMapTest {
                         + "\"value\":{\"stamp\":[900,0,\"z\"],\"value\":\"old\"}}}},\"version\":1}")
                 .build());
         RecordingHost there = new RecordingHost();
-        copied.driver().bind(there);
+        ChannelDriver.of(copied).bind(there);
         copied.set("x", JsonValue.of("new"));
         assertThat(there.sent.get(0)).contains("\"stamp\":[900,1,\"d\"]");
         there.acknowledge(copied);
@@ -406,7 +407,7 @@ class SharedOrMapTest {
         JsonValue value = JsonValue.parse("{\"z\":1,\"a\":[{\"y\":null}]}");
         c.map.set("x", value);
         order(c, d);
-        SharedOrMap loaded = SharedOrMap.REGISTER.load("pens", "e", d.map.driver().summarize());
+        SharedOrMap loaded = SharedOrMap.REGISTER.load("pens", "e", ChannelDriver.of(d.map).summarize());
         assertThat(loaded.register("x")).hasToString("{\"z\":1,\"a\":[{\"y\":null}]}");
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
 import dev.thalweg.dds.SetEvent;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.internal.SummaryBuilder;
@@ -23,7 +24,7 @@ class SharedOrSetTest {
     private final List<SetEvent> events = new ArrayList<>();
 
     SharedOrSetTest() {
-        set.driver().bind(host);
+        ChannelDriver.of(set).bind(host);
         set.subscribe(events::add);
     }
 
@@ -64,17 +65,17 @@ class SharedOrSetTest {
         assertThat(set.elements()).containsExactly("fig");
         assertThat(events.subList(3, 5)).containsExactly(new SetEvent.Removed("plum", true),
                 new SetEvent.Added("fig", true));
-        set.driver().check();
+        ChannelDriver.of(set).check();
     }
 
     @Test
     void otherClientContinuesFromSummary() throws Exception {
         host.remote(set, OTHER_ADDS_FIG);
         set.add("plum");
-        assertThat(set.driver().summarize().text("header")).isEqualTo(
+        assertThat(ChannelDriver.of(set).summarize().text("header")).isEqualTo(
                 "{\"state\":{\"context\":{\"b\":[1,1]},\"entries\":{\"fig\":{\"b\":[1]}}},\"version\":1}");
-        SharedOrSet loaded = SharedOrSet.TYPE.load("set", "c", set.driver().summarize());
-        loaded.driver().bind(RecordingHost.detached());
+        SharedOrSet loaded = SharedOrSet.TYPE.load("set", "c", ChannelDriver.of(set).summarize());
+        ChannelDriver.of(loaded).bind(RecordingHost.detached());
         loaded.remove("fig");
         loaded.add("apple");
         assertThat(loaded.sequencedElements()).containsExactly("apple");
@@ -90,9 +91,9 @@ class SharedOrSetTest {
         "{\"type\":\"add\",\"element\":\"fig\",\"delta\":{\"context\":{},\"entries\":{\"fig\":{\"b\":[1]}}}}",
         "{\"type\":\"clear\",\"element\":\"fig\",\"delta\":{\"context\":{},\"entries\":{}}}"})
     void whatCannotBeReadChangesNothing(String contents) {
-        String before = set.driver().summarize().toString();
+        String before = ChannelDriver.of(set).summarize().toString();
         assertThatThrownBy(() -> host.remote(set, contents)).isInstanceOf(ProtocolException.class);
-        assertThat(set.driver().summarize()).hasToString(before);
+        assertThat(ChannelDriver.of(set).summarize()).hasToString(before);
         assertThat(events).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.pact.PactOutcome.Aborted;
 import dev.thalweg.dds.pact.PactOutcome.Accepted;
 import dev.thalweg.dds.pact.PactOutcome.Refused;
@@ -32,7 +33,7 @@ class PactMapTest {
     private final List<PactEvent> events = new ArrayList<>();
 
     PactMapTest() {
-        pacts.driver().bind(host);
+        ChannelDriver.of(pacts).bind(host);
         pacts.subscribe(events::add);
         host.join(SELF);
         host.join(OTHER);
@@ -69,7 +70,7 @@ class PactMapTest {
         assertThat(events).containsExactly(new PactEvent.Pending("tempo", A, true),
                 new PactEvent.SignedOff("tempo", OTHER, false), new PactEvent.SignedOff("tempo", SELF, true),
                 new PactEvent.Accepted("tempo", A, null, true));
-        pacts.driver().check();
+        ChannelDriver.of(pacts).check();
     }
 
     @Test
@@ -115,7 +116,8 @@ class PactMapTest {
         host.acknowledge(pacts);
         assertThat(pacts.isPending("tempo")).isTrue();
         assertThat(pacts.getPending("tempo")).isNull();
-        assertThat(pacts.driver().summarize().text("header")).isEqualTo("[[\"tempo\",{\"accepted\":{\"value\":null,"
+        assertThat(ChannelDriver.of(pacts).summarize().text("header"))
+                .isEqualTo("[[\"tempo\",{\"accepted\":{\"value\":null,"
                 + "\"sequenceNumber\":5},\"pending\":{\"expectedSignoffs\":[\"self\"]}}]]");
         host.messageOver();
         host.acknowledge(pacts);
@@ -125,7 +127,7 @@ class PactMapTest {
         assertThat(pacts.keys()).containsExactly("tempo");
         pacts.delete("tempo", outcomes::add);
         assertThat(outcomes).hasSize(3);
-        assertThat(pacts.driver().summarize().text("header"))
+        assertThat(ChannelDriver.of(pacts).summarize().text("header"))
                 .isEqualTo("[[\"tempo\",{\"accepted\":{\"sequenceNumber\":7}}]]");
     }
 
@@ -146,7 +148,7 @@ class PactMapTest {
                 new PactEvent.Accepted("key", JsonValue.of(2), null, false),
                 new PactEvent.SignedOff("bar", OTHER, false));
         assertThat(pacts.expectedSignoffs("bar")).containsExactly(SELF);
-        pacts.driver().check();
+        ChannelDriver.of(pacts).check();
     }
 
     @Test
@@ -173,7 +175,7 @@ class PactMapTest {
         host.sent.clear();
         host.reconnect(pacts, "again");
         assertThat(host.sent).isEmpty();
-        pacts.driver().check();
+        ChannelDriver.of(pacts).check();
     }
 
     @Test
@@ -204,7 +206,7 @@ class PactMapTest {
         assertThat(host.sent).containsExactly(set("tempo", "\"A\"", 2));
         assertThat(outcomes).containsExactly(new Refused(), new Refused());
         assertThat(host.pending).hasSize(1);
-        pacts.driver().check();
+        ChannelDriver.of(pacts).check();
     }
 
     @Test
@@ -215,7 +217,7 @@ class PactMapTest {
         host.rollback(pacts);
         assertThat(outcomes).containsExactly(new Aborted(), new Aborted());
         assertThat(events).containsExactly(new PactEvent.Aborted("tempo", B), new PactEvent.Aborted("tempo", A));
-        pacts.driver().check();
+        ChannelDriver.of(pacts).check();
     }
 
     @Test
@@ -223,7 +225,7 @@ class PactMapTest {
         pacts.set("tempo", A, outcomes::add);
         host.acknowledge(pacts);
         pacts.set("key", A, outcomes::add);
-        pacts.driver().close("the container was disposed");
+        ChannelDriver.of(pacts).close("the container was disposed");
         host.acknowledge(pacts);
         assertThat(outcomes).containsExactly(new Unknown("the container was disposed"),
                 new Unknown("the container was disposed"));
@@ -233,31 +235,31 @@ class PactMapTest {
     void detachedProposalIsAcceptedImmediately() throws Exception {
         RecordingHost alone = RecordingHost.detached();
         PactMap map = PactMap.TYPE.create("pacts", "a");
-        map.driver().bind(alone);
+        ChannelDriver.of(map).bind(alone);
         map.set("tempo", A, outcomes::add);
         map.set("tempo", B, outcomes::add);
         assertThat(outcomes).containsExactly(new Accepted(), new Accepted());
         assertThat(map.getWithDetails("tempo")).isEqualTo(new AcceptedPact(B, 0));
         alone.attach(map);
-        assertThat(map.driver().summarize().text("header"))
+        assertThat(ChannelDriver.of(map).summarize().text("header"))
                 .isEqualTo("[[\"tempo\",{\"accepted\":{\"value\":\"B\",\"sequenceNumber\":0}}]]");
     }
 
     @Test
     void summaryContainsMissingSignoffs() throws Exception {
         host.remote(pacts, set("tempo", "{\"n\":1}", 2));
-        SummaryNode.Tree summary = pacts.driver().summarize();
+        SummaryNode.Tree summary = ChannelDriver.of(pacts).summarize();
         assertThat(summary.text("header")).isEqualTo(
                 "[[\"tempo\",{\"pending\":{\"value\":{\"n\":1},\"expectedSignoffs\":[\"self\",\"other\"]}}]]");
         PactMap loaded = PactMap.TYPE.load("pacts", "b", summary);
         assertThat(loaded.snapshot()).isEqualTo(pacts.snapshot());
-        assertThat(loaded.driver().summarize()).isEqualTo(summary);
+        assertThat(ChannelDriver.of(loaded).summarize()).isEqualTo(summary);
         RecordingHost place = new RecordingHost();
-        loaded.driver().bind(place);
+        ChannelDriver.of(loaded).bind(place);
         place.leave(loaded, SELF);
         place.leave(loaded, OTHER);
         assertThat(loaded.get("tempo")).isNotNull();
-        loaded.driver().check();
+        ChannelDriver.of(loaded).check();
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.pncounter.PnCounterEvent.Updated;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -23,7 +24,7 @@ class SharedPnCounterTest {
     private final List<PnCounterEvent> events = new ArrayList<>();
 
     SharedPnCounterTest() {
-        counter.driver().bind(host);
+        ChannelDriver.of(counter).bind(host);
         counter.subscribe(events::add);
     }
 
@@ -82,7 +83,7 @@ class SharedPnCounterTest {
     @Test
     void resubmittedOperationCountsOnce() throws Exception {
         counter.update(5);
-        counter.driver().resubmit(host.pending.removeFirst());
+        ChannelDriver.of(counter).resubmit(host.pending.removeFirst());
         assertThat(host.sent.get(1)).isEqualTo(host.sent.get(0));
         host.acknowledge(counter);
         // The operation had also been sequenced with the first connection.
@@ -103,7 +104,7 @@ class SharedPnCounterTest {
         assertThat(counter.value()).isEqualTo(-25);
         assertThat(counter.decrements()).isEqualTo(30);
         assertThat(events).last().isEqualTo(new Updated(3, -25, true));
-        counter.driver().check();
+        ChannelDriver.of(counter).check();
     }
 
     @Test
@@ -111,10 +112,10 @@ class SharedPnCounterTest {
         counter.update(5);
         host.acknowledge(counter);
         counter.update(100);
-        assertThat(counter.driver().summarize().text("header"))
+        assertThat(ChannelDriver.of(counter).summarize().text("header"))
                 .isEqualTo("{\"state\":{\"n\":{},\"p\":{\"a\":5}},\"version\":1}");
-        SharedPnCounter loaded = SharedPnCounter.TYPE.load("balance", "b", counter.driver().summarize());
-        loaded.driver().bind(new RecordingHost());
+        SharedPnCounter loaded = SharedPnCounter.TYPE.load("balance", "b", ChannelDriver.of(counter).summarize());
+        ChannelDriver.of(loaded).bind(new RecordingHost());
         loaded.update(1);
         assertThat(loaded.value()).isEqualTo(6);
         assertThat(loaded.sequencedValue()).isEqualTo(5);
@@ -124,7 +125,7 @@ class SharedPnCounterTest {
     void detachedUpdateSendsNoOperation() {
         SharedPnCounter detached = SharedPnCounter.TYPE.create("balance", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.driver().bind(detachedHost);
+        ChannelDriver.of(detached).bind(detachedHost);
         detached.update(7);
         assertThat(detachedHost.sent).isEmpty();
         assertThat(detached.sequencedValue()).isEqualTo(7);

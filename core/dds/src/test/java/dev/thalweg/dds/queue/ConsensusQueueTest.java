@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.queue.QueueEvent.Acquired;
 import dev.thalweg.dds.queue.QueueEvent.Added;
 import dev.thalweg.dds.queue.QueueEvent.Completed;
@@ -31,7 +32,7 @@ class ConsensusQueueTest {
     private final List<QueueEvent> events = new ArrayList<>();
 
     ConsensusQueueTest() {
-        queue.driver().bind(host);
+        ChannelDriver.of(queue).bind(host);
         queue.subscribe(events::add);
         queue.connectionChanged(true, SELF);
     }
@@ -88,7 +89,7 @@ class ConsensusQueueTest {
         assertThat(outcomes.get(1)).isEqualTo(new AcquireOutcome.Empty());
         assertThat(events).containsExactly(new Added(A, null, false), new Added(B, null, false),
                 new Acquired("x", A, OTHER, false), new Acquired("a_0", B, SELF, true),
-                new QueueEvent.Missed(new QueueOperation.Acquire("a_1")));
+                new QueueEvent.Missed(new QueueOperation.Acquire("a_1").toJson()));
     }
 
     @Test
@@ -138,7 +139,7 @@ class ConsensusQueueTest {
         host.changed = false;
         host.leave(queue, "fourth");
         assertThat(host.changed).isFalse();
-        queue.driver().check();
+        ChannelDriver.of(queue).check();
     }
 
     @Test
@@ -154,7 +155,7 @@ class ConsensusQueueTest {
         assertThat(host.sent).isEmpty();
         host.leave(queue, SELF);
         assertThat(queue.items()).containsExactly(A, A);
-        queue.driver().check();
+        ChannelDriver.of(queue).check();
     }
 
     @Test
@@ -203,7 +204,7 @@ class ConsensusQueueTest {
         host.acknowledge(queue);
         assertThat(outcomes).hasSize(1);
         assertThat(outcomes.get(0)).isInstanceOf(AcquireOutcome.Acquired.class);
-        queue.driver().close("disposed");
+        ChannelDriver.of(queue).close("disposed");
         assertThat(outcomes).hasSize(2).last().isEqualTo(new AcquireOutcome.Unknown("disposed"));
     }
 
@@ -257,7 +258,7 @@ class ConsensusQueueTest {
         queue.waitAndAcquire(outcomes::add);
         host.remote(queue, by("acquire", "x"), OTHER);
         host.acknowledge(queue);
-        queue.driver().close("disposed");
+        ChannelDriver.of(queue).close("disposed");
         assertThat(outcomes).containsExactly(new AcquireOutcome.Unknown("disposed"));
     }
 
@@ -288,7 +289,7 @@ class ConsensusQueueTest {
         queue.add(B, outcomes::add);
         queue.acquire(outcomes::add);
         held.complete(outcomes::add);
-        queue.driver().close("disposed");
+        ChannelDriver.of(queue).close("disposed");
         assertThat(outcomes).containsExactlyInAnyOrder(new AddOutcome.Unknown("disposed"),
                 new AcquireOutcome.Unknown("disposed"), new CompleteOutcome.Unknown("disposed"),
                 new AcquireOutcome.Unknown("disposed"));
@@ -304,7 +305,7 @@ class ConsensusQueueTest {
     void detachedAcquisitionsReturnOnAttach() throws Exception {
         ConsensusQueue detached = ConsensusQueue.TYPE.create("q", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.driver().bind(detachedHost);
+        ChannelDriver.of(detached).bind(detachedHost);
         List<Acquisition> got = new ArrayList<>();
         detached.waitAndAcquire(outcome -> got.add(((AcquireOutcome.Acquired) outcome).acquisition()));
         detached.add(A, outcomes::add);
@@ -320,8 +321,8 @@ class ConsensusQueueTest {
         got.get(0).complete(outcomes::add);
         assertThat(outcomes).last().isEqualTo(new CompleteOutcome.Returned());
         assertThat(detachedHost.sent).isEmpty();
-        assertThat(detached.driver().summarize().text("header")).isEqualTo("[\"A\"]");
-        assertThat(detached.driver().summarize().text("jobTracking")).isEqualTo("[]");
+        assertThat(ChannelDriver.of(detached).summarize().text("header")).isEqualTo("[\"A\"]");
+        assertThat(ChannelDriver.of(detached).summarize().text("jobTracking")).isEqualTo("[]");
     }
 
     @Test
@@ -331,15 +332,15 @@ class ConsensusQueueTest {
         }
         host.remote(queue, by("acquire", "x"), OTHER);
         host.remote(queue, by("acquire", "w"), "third");
-        assertThat(queue.driver().summarize().text("header")).isEqualTo("[3]");
-        assertThat(queue.driver().summarize().text("jobTracking"))
+        assertThat(ChannelDriver.of(queue).summarize().text("header")).isEqualTo("[3]");
+        assertThat(ChannelDriver.of(queue).summarize().text("jobTracking"))
                 .isEqualTo("[[\"x\",{\"value\":1,\"clientId\":\"other\"}],"
                         + "[\"w\",{\"value\":{\"n\":null},\"clientId\":\"third\"}]]");
-        ConsensusQueue loaded = ConsensusQueue.TYPE.load("q", "b", queue.driver().summarize());
+        ConsensusQueue loaded = ConsensusQueue.TYPE.load("q", "b", ChannelDriver.of(queue).summarize());
         assertThat(loaded.snapshot()).isEqualTo(queue.snapshot());
-        loaded.driver().check();
+        ChannelDriver.of(loaded).check();
         RecordingHost there = new RecordingHost();
-        loaded.driver().bind(there);
+        ChannelDriver.of(loaded).bind(there);
         there.leave(loaded, "third");
         assertThat(loaded.items()).hasSize(2);
     }
@@ -352,7 +353,7 @@ class ConsensusQueueTest {
         host.remote(queue, by("acquire", "x"), OTHER);
         host.remote(queue, by("acquire", "y"), "third");
         host.remote(queue, by("acquire", "x"), "third");
-        queue.driver().check();
+        ChannelDriver.of(queue).check();
         assertThat(queue.jobs()).containsExactly(new Job("x", JsonValue.of(3), "third"),
                 new Job("y", JsonValue.of(2), "third"));
         host.leave(queue, OTHER);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.register.RegisterEvent.AtomicChanged;
 import dev.thalweg.dds.register.RegisterEvent.VersionChanged;
 import dev.thalweg.dds.register.WriteOutcome.Aborted;
@@ -30,7 +31,7 @@ class ConsensusRegisterCollectionTest {
     private final List<RegisterEvent> events = new ArrayList<>();
 
     ConsensusRegisterCollectionTest() {
-        registers.driver().bind(host);
+        ChannelDriver.of(registers).bind(host);
         registers.subscribe(events::add);
     }
 
@@ -113,7 +114,7 @@ class ConsensusRegisterCollectionTest {
         registers.write("k", A, outcomes::add);
         registers.write("k", A, outcomes::add);
         host.acknowledge(registers);
-        registers.driver().close("disposed");
+        ChannelDriver.of(registers).close("disposed");
         host.acknowledge(registers);
         assertThat(outcomes).containsExactly(new Won(), new Unknown("disposed"));
     }
@@ -137,7 +138,7 @@ class ConsensusRegisterCollectionTest {
     void detachedWriteReplacesAllVersionsImmediately() throws Exception {
         ConsensusRegisterCollection detached = ConsensusRegisterCollection.TYPE.create("r", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.driver().bind(detachedHost);
+        ChannelDriver.of(detached).bind(detachedHost);
         detached.subscribe(event -> {
             if (event instanceof AtomicChanged changed && changed.value().equals(A)) {
                 detached.write("k", B, outcomes::add);
@@ -182,12 +183,12 @@ class ConsensusRegisterCollectionTest {
                 + "\"k\":{\"atomic\":{\"sequenceNumber\":2,\"value\":{\"type\":\"Plain\",\"value\":\"A\"}},"
                 + "\"versions\":[{\"sequenceNumber\":2,\"value\":{\"type\":\"Plain\",\"value\":\"A\"}},"
                 + "{\"sequenceNumber\":3,\"value\":{\"type\":\"Plain\",\"value\":\"B\"}}]}}";
-        assertThat(registers.driver().summarize().text("header")).isEqualTo(header);
+        assertThat(ChannelDriver.of(registers).summarize().text("header")).isEqualTo(header);
         ConsensusRegisterCollection loaded = ConsensusRegisterCollection.TYPE.load("r", "b",
-                registers.driver().summarize());
-        assertThat(loaded.driver().summarize().text("header")).isEqualTo(header);
+                ChannelDriver.of(registers).summarize());
+        assertThat(ChannelDriver.of(loaded).summarize().text("header")).isEqualTo(header);
         assertThat(loaded.snapshot()).isEqualTo(registers.snapshot());
-        loaded.driver().check();
+        ChannelDriver.of(loaded).check();
     }
 
     @ParameterizedTest
@@ -203,7 +204,7 @@ class ConsensusRegisterCollectionTest {
     void whatCannotBeTakenChangesNothing(String contents) {
         assertThatThrownBy(() -> host.remote(registers, contents)).isInstanceOf(ProtocolException.class);
         assertThat(registers.keys()).isEmpty();
-        registers.driver().check();
+        ChannelDriver.of(registers).check();
     }
 
     @ParameterizedTest

@@ -2,6 +2,7 @@ package dev.thalweg.dds.string;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.string.StringNetwork.Client;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -54,7 +55,7 @@ class SharedStringRandomTest {
             } else if (kind < 99 && clients.size() < 7) {
                 client.copy();
             } else {
-                client.string.driver().check();
+                ChannelDriver.of(client.string).check();
             }
             if (step % 400 == 399) {
                 network.settle();

@@ -3,6 +3,7 @@ package dev.thalweg.dds.string;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.dds.string.StringNetwork.Client;
 import dev.thalweg.json.JsonObject;
@@ -43,7 +44,7 @@ class SharedStringTest {
     }
 
     private void remote(String operation) throws ProtocolException {
-        hers.driver().process(json(operation), new OperationContext(100, 99, 0, "other"), null);
+        ChannelDriver.of(hers).process(json(operation), new OperationContext(100, 99, 0, "other"), null);
     }
 
     @Test
@@ -236,14 +237,15 @@ class SharedStringTest {
             hers.insertText(0, "x");
             network.settle();
         }
-        SummaryNode.Tree usual = hers.driver().summarize();
+        SummaryNode.Tree usual = ChannelDriver.of(hers).summarize();
         hers.enable(WriteOption.SNAPSHOT_V1);
-        SummaryNode.Tree version1 = hers.driver().summarize();
+        SummaryNode.Tree version1 = ChannelDriver.of(hers).summarize();
         assertThat(Objects.requireNonNull(usual.tree("content")).entries()).containsKey("body");
         assertThat(Objects.requireNonNull(version1.tree("content")).entries()).containsKeys("body_0", "body_1");
         assertThat(SharedString.TYPE.load("s", "r", usual).snapshot()).isEqualTo(hers.snapshot());
         SharedString loaded = SharedString.TYPE.load("s", "r", version1);
-        assertThat(SharedString.TYPE.load("s", "r", loaded.driver().summarize()).snapshot()).isEqualTo(hers.snapshot());
+        assertThat(SharedString.TYPE.load("s", "r", ChannelDriver.of(loaded).summarize()).snapshot())
+                .isEqualTo(hers.snapshot());
         SummaryNode.Tree damaged = new SummaryBuilder().put("content", new SummaryBuilder()
                 .text("header", Objects.requireNonNull(usual.tree("content")).requireText("header", "")).build())
                 .build();
@@ -260,7 +262,8 @@ class SharedStringTest {
         int[] runs = {0};
         ada.kernel().sequence().positions().forEach(0, hers.getLength(), (run, from, to) -> runs[0]++);
         assertThat(runs[0]).isLessThan(100);
-        assertThat(Objects.requireNonNull(hers.driver().summarize().tree("content")).requireText("catchupOps", ""))
+        assertThat(Objects.requireNonNull(ChannelDriver.of(hers).summarize().tree("content"))
+                .requireText("catchupOps", ""))
                 .hasSizeLessThan(2_000);
     }
 }

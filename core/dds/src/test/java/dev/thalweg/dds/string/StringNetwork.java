@@ -2,6 +2,7 @@ package dev.thalweg.dds.string;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Roster;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.OperationContext;
@@ -36,7 +37,7 @@ final class StringNetwork {
             this.string = string;
             this.processed = processed;
             this.reported = processed;
-            string.driver().bind(this);
+            ChannelDriver.of(string).bind(this);
             clients.add(this);
         }
 
@@ -64,7 +65,7 @@ final class StringNetwork {
                 Message message = log.get(processed++);
                 try {
                     if (message.contents() != null) {
-                        string.driver().process(message.contents(),
+                        ChannelDriver.of(string).process(message.contents(),
                                 new OperationContext(processed, message.reference(), message.minimum(),
                                         message.clientId()),
                                 message.clientId().equals(clientId) ? pending.removeFirst() : null);
@@ -82,19 +83,20 @@ final class StringNetwork {
             clientId = "c" + connections++;
             List<ChannelOperation> again = List.copyOf(pending);
             pending.clear();
-            again.forEach(string.driver()::resubmit);
+            again.forEach(ChannelDriver.of(string)::resubmit);
             string.connectionChanged(true, clientId);
         }
 
         void rollback() {
             outgoing.removeLast();
-            string.driver().rollback(pending.removeLast());
+            ChannelDriver.of(string).rollback(pending.removeLast());
         }
 
         /** Adds a client that loads the summary of this one. */
         Client copy() {
             try {
-                Client copy = new Client(type.load("s", "r" + connections, string.driver().summarize()), processed);
+                Client copy = new Client(type.load("s", "r" + connections, ChannelDriver.of(string).summarize()),
+                        processed);
                 copy.reported = reported;
                 return copy;
             } catch (ProtocolException e) {

@@ -2,6 +2,7 @@ package dev.thalweg.dds.string;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -24,7 +25,8 @@ class StringSummaryOrderTest {
         ben.string.removeText(1, 2);
         network.settle();
 
-        assertThat(ada.copy().string.driver().summarize().toString()).contains("\"removedClientIds\":[\"c0\",\"c1\"]");
+        assertThat(ChannelDriver.of(ada.copy().string).summarize().toString())
+                .contains("\"removedClientIds\":[\"c0\",\"c1\"]");
     }
 
     /* Of two removals with the same sequence number, Fluid takes the second for the first, and then fails to load. */
@@ -40,7 +42,7 @@ class StringSummaryOrderTest {
         network.settle();
         StringNetwork.Client loaded = ada.copy();
 
-        String operations = Objects.requireNonNull(loaded.string.driver().summarize().tree("content"))
+        String operations = Objects.requireNonNull(ChannelDriver.of(loaded.string).summarize().tree("content"))
                 .requireText("catchupOps", "the summary");
         List<String> authors = new ArrayList<>();
         for (JsonValue value : ((JsonArray) JsonValue.parse(operations)).values()) {
@@ -94,7 +96,7 @@ class StringSummaryOrderTest {
 
     /* Returns the JSON of what the operations of a client's summary insert. */
     private static List<String> segments(StringNetwork.Client client) throws ProtocolException {
-        String operations = Objects.requireNonNull(client.string.driver().summarize().tree("content"))
+        String operations = Objects.requireNonNull(ChannelDriver.of(client.string).summarize().tree("content"))
                 .requireText("catchupOps", "the summary");
         List<String> segments = new ArrayList<>();
         for (JsonValue message : ((JsonArray) JsonValue.parse(operations)).values()) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.tasks.TaskOutcome.Abandoned;
 import dev.thalweg.dds.tasks.TaskOutcome.Aborted;
 import dev.thalweg.dds.tasks.TaskOutcome.Assigned;
@@ -32,7 +33,7 @@ class TaskManagerTest {
     private final List<TaskEvent> events = new ArrayList<>();
 
     TaskManagerTest() {
-        tasks.driver().bind(host);
+        ChannelDriver.of(tasks).bind(host);
         tasks.subscribe(events::add);
         host.join(SELF);
         host.join(OTHER);
@@ -201,18 +202,18 @@ class TaskManagerTest {
         assertThat(tasks.queued("weir")).isFalse();
         assertThat(tasks.canVolunteer()).isFalse();
         assertThat(tasks.tasks()).containsExactly("weir");
-        assertThat(tasks.driver().summarize().text("header"))
+        assertThat(ChannelDriver.of(tasks).summarize().text("header"))
                 .isEqualTo("[[\"pump\",[\"self\"]],[\"weir\",[\"other\",\"self\"]]]");
         tasks.volunteer("pump", outcomes::add);
         assertThat(outcomes).hasSize(4).last().isEqualTo(new Disconnected());
         host.leave(tasks, SELF);
         assertThat(events).hasSize(3);
-        assertThat(tasks.driver().summarize().text("header")).isEqualTo("[[\"weir\",[\"other\"]]]");
+        assertThat(ChannelDriver.of(tasks).summarize().text("header")).isEqualTo("[[\"weir\",[\"other\"]]]");
         host.join("again");
         host.sent.clear();
         host.reconnect(tasks, "again");
         assertThat(host.sent).isEmpty();
-        tasks.driver().check();
+        ChannelDriver.of(tasks).check();
     }
 
     @Test
@@ -229,7 +230,7 @@ class TaskManagerTest {
         assertThat(tasks.assigned("pump")).isFalse();
         host.leave(tasks, SELF);
         assertThat(events).hasSize(2);
-        tasks.driver().check();
+        ChannelDriver.of(tasks).check();
     }
 
     @Test
@@ -245,7 +246,7 @@ class TaskManagerTest {
         host.reconnect(tasks, "again");
         assertThat(host.sent).containsExactly(VOLUNTEER, operation("volunteer", "weir"));
         host.pending.clear();
-        tasks.driver().check();
+        ChannelDriver.of(tasks).check();
     }
 
     @Test
@@ -272,7 +273,7 @@ class TaskManagerTest {
         host.rollback(tasks);
         assertThat(tasks.subscribed("pump")).isTrue();
         assertThat(events).hasSize(3).allMatch(event -> event.equals(new TaskEvent.RolledBack("pump")));
-        tasks.driver().check();
+        ChannelDriver.of(tasks).check();
     }
 
     @Test
@@ -280,8 +281,8 @@ class TaskManagerTest {
         host.remote(tasks, VOLUNTEER);
         tasks.volunteer("pump", outcomes::add);
         tasks.volunteer("weir", outcomes::add);
-        tasks.driver().close("the container was disposed");
-        tasks.driver().close("again");
+        ChannelDriver.of(tasks).close("the container was disposed");
+        ChannelDriver.of(tasks).close("again");
         host.acknowledge(tasks);
         assertThat(outcomes).containsExactly(new Unknown("the container was disposed"),
                 new Unknown("the container was disposed"));
@@ -315,7 +316,7 @@ class TaskManagerTest {
         assertThatThrownBy(() -> host.disconnect(tasks)).isInstanceOf(UnsupportedOperationException.class);
         assertThat(outcomes).containsExactly(new Disconnected());
         assertThat(host.sent).contains(operation("volunteer", "gate"));
-        tasks.driver().close("disposed");
+        ChannelDriver.of(tasks).close("disposed");
         assertThat(outcomes).hasSize(1);
     }
 
@@ -323,7 +324,7 @@ class TaskManagerTest {
     void detachedClientHasAllTasksUntilAttached() throws Exception {
         RecordingHost alone = RecordingHost.detached();
         TaskManager manager = TaskManager.TYPE.create("shifts", "a");
-        manager.driver().bind(alone);
+        ChannelDriver.of(manager).bind(alone);
         List<TaskEvent> received = new ArrayList<>();
         manager.subscribe(received::add);
         manager.volunteer("pump", outcomes::add);
@@ -337,7 +338,7 @@ class TaskManagerTest {
         manager.volunteer("levee", outcomes::add);
         manager.complete("levee");
         assertThat(manager.tasks()).containsExactly("pump", "weir");
-        assertThat(manager.driver().summarize().text("header")).isEqualTo("[]");
+        assertThat(ChannelDriver.of(manager).summarize().text("header")).isEqualTo("[]");
         received.clear();
         alone.attach(manager);
         assertThat(received).contains(new TaskEvent.Lost("pump"), new TaskEvent.Lost("weir"));
@@ -356,15 +357,15 @@ class TaskManagerTest {
         host.remote(tasks, VOLUNTEER);
         tasks.volunteer("weir", outcomes::add);
         host.acknowledge(tasks);
-        SummaryNode.Tree summary = tasks.driver().summarize();
+        SummaryNode.Tree summary = ChannelDriver.of(tasks).summarize();
         assertThat(summary.text("header")).isEqualTo("[[\"pump\",[\"other\"]],[\"weir\",[\"self\"]]]");
         TaskManager loaded = TaskManager.TYPE.load("shifts", "b", summary);
         assertThat(loaded.snapshot()).isEqualTo(tasks.snapshot());
         RecordingHost place = new RecordingHost();
         place.join(OTHER);
-        loaded.driver().bind(place);
+        ChannelDriver.of(loaded).bind(place);
         assertThat(loaded.tasks()).containsExactly("pump");
-        loaded.driver().check();
+        ChannelDriver.of(loaded).check();
     }
 
     @ParameterizedTest

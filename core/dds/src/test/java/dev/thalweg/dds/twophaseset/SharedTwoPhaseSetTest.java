@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.RecordingHost;
 import dev.thalweg.dds.SetEvent;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.internal.SummaryBuilder;
@@ -23,7 +24,7 @@ class SharedTwoPhaseSetTest {
     private final List<SetEvent> events = new ArrayList<>();
 
     SharedTwoPhaseSetTest() {
-        set.driver().bind(host);
+        ChannelDriver.of(set).bind(host);
         set.subscribe(events::add);
     }
 
@@ -59,16 +60,16 @@ class SharedTwoPhaseSetTest {
         host.rollback(set);
         assertThat(set.elements()).containsExactly("fig");
         assertThat(events).last().isEqualTo(new SetEvent.Added("fig", true));
-        set.driver().check();
+        ChannelDriver.of(set).check();
     }
 
     @Test
     void otherClientContinuesFromSummary() throws Exception {
         host.remote(set, OTHER_REMOVES_FIG);
-        assertThat(set.driver().summarize().text("header"))
+        assertThat(ChannelDriver.of(set).summarize().text("header"))
                 .isEqualTo("{\"state\":{\"added\":[],\"removed\":[\"fig\"]},\"version\":1}");
-        SharedTwoPhaseSet loaded = SharedTwoPhaseSet.TYPE.load("set", "c", set.driver().summarize());
-        loaded.driver().bind(RecordingHost.detached());
+        SharedTwoPhaseSet loaded = SharedTwoPhaseSet.TYPE.load("set", "c", ChannelDriver.of(set).summarize());
+        ChannelDriver.of(loaded).bind(RecordingHost.detached());
         loaded.add("fig");
         loaded.add("plum");
         assertThat(loaded.sequencedElements()).containsExactly("plum");
@@ -82,9 +83,9 @@ class SharedTwoPhaseSetTest {
         "{\"type\":\"take\",\"element\":\"fig\",\"delta\":{\"added\":[\"fig\"],\"removed\":[]}}",
         "{\"type\":\"add\",\"element\":\"fig\",\"delta\":{\"added\":[\"fig\"],\"removed\":[],\"more\":[]}}"})
     void whatCannotBeReadChangesNothing(String contents) {
-        String before = set.driver().summarize().toString();
+        String before = ChannelDriver.of(set).summarize().toString();
         assertThatThrownBy(() -> host.remote(set, contents)).isInstanceOf(ProtocolException.class);
-        assertThat(set.driver().summarize()).hasToString(before);
+        assertThat(ChannelDriver.of(set).summarize()).hasToString(before);
         assertThat(events).isEmpty();
     }
 

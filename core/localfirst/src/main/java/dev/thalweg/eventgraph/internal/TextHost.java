@@ -1,9 +1,13 @@
 package dev.thalweg.eventgraph.internal;
 
+import dev.thalweg.eventgraph.EventDocument;
+import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.internal.ThrowableCollector;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects the collaborative interface of a text with its session and its store. They merge only through {@link #merge},
@@ -22,10 +26,22 @@ public final class TextHost {
     private int running;
     private boolean closed;
 
-    /** A document that has a host. */
-    public interface Hosted {
-        /** Returns the host. */
-        TextHost host();
+    /** The superclass of all event documents. */
+    public abstract static class Owner {
+        /** Returns the host, or null if the document is no rich text. */
+        protected @Nullable TextHost host() {
+            return null;
+        }
+    }
+
+    /** Returns the host of a text. */
+    public static TextHost of(RichText text) {
+        return Objects.requireNonNull(ifAny(text));
+    }
+
+    /** Returns the host of a document, or null if it has none. */
+    public static @Nullable TextHost ifAny(EventDocument<?> document) {
+        return document instanceof Owner owner ? owner.host() : null;
     }
 
     /** Runs work that merges edits of others: now, or after the last hold has ended. */

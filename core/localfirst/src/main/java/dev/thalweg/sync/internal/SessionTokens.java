@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
@@ -107,5 +108,10 @@ public final class SessionTokens {
             }
         }
         return false;
+    }
+
+    /** Returns the failure of an exchange that has received all events but may not send this replica's own. */
+    public static Failure readOnly() {
+        return Failure.permanent(403, "the token allows no edits, so those that were made here are not sent");
     }
 }

@@ -99,7 +99,7 @@ public final class SyncRequests {
             }
         }
         if (writes && !claims.allows(Scopes.WRITE)) {
-            return Failure.permanent(403, TokenProblem.MISSING_SCOPE.reason(Scopes.WRITE));
+            return TokenProblem.MISSING_SCOPE.reason(Scopes.WRITE).permanent(403);
         }
         try {
             stream(claims.tenantId(), claims.documentId());
@@ -169,7 +169,8 @@ public final class SyncRequests {
                     DocumentKind kind = SyncJson.readKind(body);
                     String peer = SyncJson.readPeer(body);
                     List<EventRun> events = SyncJson.readEvents(kind, body);
-                    target.push(() -> target.ask((hub, reply) -> hub.push(kind, peer, events, target.pushes(), reply),
+                    target.push(() -> target.ask(
+                            (hub, reply) -> Hubs.push(hub, kind, peer, events, target.pushes(), reply),
                             encoded(target, SyncJson::pushReply, outcome)));
                 }
                 default -> throw new IllegalArgumentException("unknown request: " + name);

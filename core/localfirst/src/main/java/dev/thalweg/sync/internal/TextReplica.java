@@ -4,6 +4,7 @@ import dev.thalweg.eventgraph.RichChange;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.eventgraph.TextHistory;
+import dev.thalweg.eventgraph.internal.TextHost;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.sync.SyncDocument;
 import org.jspecify.annotations.Nullable;
@@ -62,11 +63,11 @@ public final class TextReplica extends GraphReplica<TextDocument, RichChange> {
 
     @Override
     public void whenMerging(Runnable work) {
-        text().host().merge(work);
+        TextHost.of(text()).merge(work);
     }
 
     @Override
     public void close() {
-        text().host().close();
+        TextHost.of(text()).close();
     }
 }

@@ -134,7 +134,7 @@ public final class Tokens {
             case 409, 410, 413 -> 0;
             default -> failure.code();
         };
-        return new Failure(code, failure.message(), failure.retryable(), failure.retryAfterMillis(), failure.reason());
+        return new Failure(code, failure.message(), failure.retryable(), failure.retryAfterMillis(), failure.details());
     }
 
     private void fail(int number, Failure failure) {

@@ -157,17 +157,7 @@ public final class ReplicatedEntity<C, E, S> {
      */
     public static <C, E, S> void open(EventSourced<C, E, S> entity, Parameters with,
             Outcome<ReplicatedEntity<C, E, S>> outcome) {
-        open(entity, with, new CheckedEntities(), outcome);
-    }
-
-    /**
-     * Opens a node without repeating the check of an earlier opening. Not API.
-     *
-     * @param checked the same for all openings with one journal and node name
-     */
-    public static <C, E, S> void open(EventSourced<C, E, S> entity, Parameters with, CheckedEntities checked,
-            Outcome<ReplicatedEntity<C, E, S>> outcome) {
-        new SingleEntity<>(entity, with, checked).open(outcome);
+        new SingleEntity<>(entity, with, CheckedEntities.of(with.reports)).open(outcome);
     }
 
     /**

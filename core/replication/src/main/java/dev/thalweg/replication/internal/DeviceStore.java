@@ -37,7 +37,7 @@ public class DeviceStore {
     /** The start of the names of streams with attachments that the service has. The key of the document follows. */
     public static final String BLOB = "stored/blob/";
     /** The failure of documents that were open while their store was cleared. */
-    public static final Failure CLEARED = Failure.permanent(0, Reason.of("the store was cleared", "storeCleared"));
+    public static final Failure CLEARED = Reason.of("the store was cleared", "storeCleared").permanent(0);
 
     private static final int MAX_KEY = 1_000;
     private static final int CONFLICT = 409;

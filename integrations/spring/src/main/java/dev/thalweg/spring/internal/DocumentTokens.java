@@ -226,7 +226,7 @@ public final class DocumentTokens {
         // After 403, a device gives up its unsent edits. It must keep them until the user or the tenant is back.
         Tenant tenant = tenants == null ? null : tenants.select(user, tenantId, 401);
         if (tenant != null && tenant.isSuspended()) {
-            throw new Refusal(Failure.temporary(503, Reasons.suspended()));
+            throw new Refusal(Reasons.suspended().temporary(503));
         }
         TokenIssuer signer = tenant == null ? issuer : tenant.tokenIssuer();
         DocumentAuthorizer authorizer = tenant == null ? common : common.forTenant(tenant.id());
@@ -302,12 +302,12 @@ public final class DocumentTokens {
         Refusal(Failure cause) {
             super(cause.message(), null, false, false);
             status = cause.code();
-            reason = cause.reason();
+            reason = Reason.in(cause);
         }
 
         /** Returns it with the code 401 or 403, or with 503 if the client should try again. */
         public Failure failure() {
-            return new Failure(status, String.valueOf(getMessage()), status == 503, 0, reason);
+            return new Failure(status, String.valueOf(getMessage()), status == 503, 0, Reason.details(reason));
         }
     }
 }

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.container.internal.work.RejectedEdits;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
@@ -132,7 +133,7 @@ class ReleasedLinkTest {
             RejectedEdit rejected = rejection(sheet, parts -> parts.form().root().set("serial", "7"));
             assertThat(rejected.code()).isEqualTo("row-invalid");
             assertThat(rejected.reason()).isEqualTo("phone: needs digits; title: is missing");
-            assertThat(rejected.rejection().labels().array("arguments").strings())
+            assertThat(RejectedEdits.rejection(rejected).labels().array("arguments").strings())
                     .containsExactly("phone", "needs digits", "title", "is missing");
         }
     }

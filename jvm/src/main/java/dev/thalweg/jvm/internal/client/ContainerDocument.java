@@ -107,7 +107,7 @@ sealed class ContainerDocument<T> extends AbstractDocument<T> permits DraftDocum
             }
         });
         Subscription unusedRejections = opened.onRejectedEdit(whole -> {
-            RejectedEdit edit = new RejectedEdit(whole.rejection(), submitted.claim(whole.edits()));
+            RejectedEdit edit = RejectedEdits.of(RejectedEdits.rejection(whole), submitted.claim(whole.edits()));
             if (edit.edits().isEmpty()) {
                 return;
             }

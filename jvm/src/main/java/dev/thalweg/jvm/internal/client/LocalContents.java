@@ -6,6 +6,7 @@ import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.eventgraph.RowChange;
 import dev.thalweg.eventgraph.TextUndoManager;
 import dev.thalweg.eventgraph.UndoManager;
+import dev.thalweg.eventgraph.internal.TextHost;
 import dev.thalweg.jvm.Tables;
 import dev.thalweg.jvm.TypedList;
 import dev.thalweg.schema.Codec;
@@ -108,7 +109,7 @@ public interface LocalContents<T, C> {
         public void attach(Runnable requireThread, BooleanSupplier allowsEdits, Runnable edited) {
             undo = new TextUndoManager(value());
             value().checkEdits(check(requireThread, allowsEdits));
-            value().host().readOnly = () -> !allowsEdits.getAsBoolean();
+            TextHost.of(value()).readOnly = () -> !allowsEdits.getAsBoolean();
         }
 
         @Override

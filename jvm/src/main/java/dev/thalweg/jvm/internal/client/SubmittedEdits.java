@@ -10,7 +10,7 @@ import dev.thalweg.container.internal.edits.ReturnReasons;
 import dev.thalweg.container.internal.edits.Submissions;
 import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.container.internal.work.ReturnClaims;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.jvm.EditOutcome;
 import dev.thalweg.jvm.SharedDocument;

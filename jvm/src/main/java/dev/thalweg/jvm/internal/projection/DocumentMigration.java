@@ -134,7 +134,7 @@ final class DocumentMigration<T> {
         Subscription _ = container.subscribe(event -> {
             if (event instanceof ContainerEvent.ReconnectScheduled scheduled) {
                 Failure cause = scheduled.reason();
-                giveUp(container, new Failure(cause.code(), cause.message(), true, 0, cause.reason()), outcome);
+                giveUp(container, new Failure(cause.code(), cause.message(), true, 0, cause.details()), outcome);
             } else if (container.connectionState() == ConnectionState.CONNECTED) {
                 outcome.succeeded(true);
             }
@@ -169,7 +169,7 @@ final class DocumentMigration<T> {
 
     private static @Nullable Failure obstacle(Container container) {
         if (container.locked()) {
-            return Failure.permanent(FORBIDDEN, Reasons.documentLocked());
+            return Reasons.documentLocked().permanent(FORBIDDEN);
         }
         if (container.readOnly()) {
             return Failure.permanent(FORBIDDEN, "The client may not edit the document");
@@ -189,7 +189,7 @@ final class DocumentMigration<T> {
         if (event instanceof ContainerEvent.Nacked nacked) {
             Nack nack = nacked.nack();
             String rejection = Rejections.reason(nack);
-            return rejection == null ? Failure.temporary(nack.code(), Reason.of(nack.message(), nack.key()))
+            return rejection == null ? Reason.of(nack.message(), nack.key()).temporary(nack.code())
                     : Failure.permanent(FORBIDDEN, "The edit was rejected: " + rejection);
         }
         return event instanceof ContainerEvent.ConnectionChanged lost && lost.state() == ConnectionState.DISCONNECTED

@@ -7,6 +7,7 @@ import dev.thalweg.container.internal.replica.ContainerReplica;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.history.internal.Authors;
 import dev.thalweg.history.internal.HistorySource;
 import dev.thalweg.json.JsonObject;
@@ -297,7 +298,8 @@ public final class EditReplay {
     }
 
     private JsonObject history(HistoryRequest request, String argument, double value) throws Exception {
-        return ask(outcome -> service.history(request, JsonObject.of(argument, JsonValue.of(value)), outcome));
+        return ask(outcome -> HistoryService.request(service, request, JsonObject.of(argument, JsonValue.of(value)),
+                outcome));
     }
 
     private <R extends @Nullable Object> R ask(Consumer<Outcome<R>> question) throws Exception {

@@ -8,6 +8,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.platform.internal.RetryPolicy;
 import dev.thalweg.protocol.Connected;
 import dev.thalweg.protocol.ConnectionMode;
@@ -186,7 +187,7 @@ final class EmbeddedConnection implements DeltaConnection, Newcomer, Peer {
 
     private static Failure failure(ConnectError error) {
         return new Failure(error.code(), error.message(), !RetryPolicy.isPermanent(error.code()),
-                error.retryAfterSeconds() * 1000, error.reason());
+                error.retryAfterSeconds() * 1000, Reason.details(error.reason()));
     }
 
     // ---- on the loop

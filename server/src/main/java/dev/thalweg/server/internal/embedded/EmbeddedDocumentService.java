@@ -3,9 +3,9 @@ package dev.thalweg.server.internal.embedded;
 import dev.thalweg.driver.ConnectionRequest;
 import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
-import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Outcome;
@@ -33,7 +33,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of one client for one document. */
-final class EmbeddedDocumentService implements DocumentService {
+final class EmbeddedDocumentService implements HistoryService {
     private final EmbeddedDocuments documents;
     private final @Nullable History history;
     private final Grant grant;
@@ -124,7 +124,7 @@ final class EmbeddedDocumentService implements DocumentService {
     @Override
     public void history(HistoryRequest request, JsonObject arguments, Outcome<JsonObject> outcome) {
         if (history == null) {
-            DocumentService.super.history(request, arguments, outcome);
+            HistoryService.unsupported(outcome);
         } else {
             documents.history(history, grant, timers, request, key, arguments, outcome);
         }

@@ -10,6 +10,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.platform.internal.RetryPolicy;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.HistoryRequest;
@@ -174,7 +175,7 @@ public record EmbeddedDocuments(DocumentHost host, ServerStore store, DocumentSt
             return () -> outcome.succeeded(value);
         } catch (Refusal e) {
             failure = new Failure(e.status(), String.valueOf(e.getMessage()), !RetryPolicy.isPermanent(e.status()),
-                    e.retrySeconds() * 1000.0, e.reason());
+                    e.retrySeconds() * 1000.0, Reason.details(e.reason()));
         } catch (ProtocolException e) {
             failure = Failure.permanent(400, String.valueOf(e.getMessage()));
         } catch (StoreException | StagedObjects.ReadFailure e) {

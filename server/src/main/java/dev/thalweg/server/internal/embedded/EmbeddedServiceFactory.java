@@ -39,8 +39,9 @@ final class EmbeddedServiceFactory implements ServiceFactory {
     }
 
     @Override
-    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
-        Failure revoked = grant.revoked(summary.source());
+    public void createCopy(String documentId, String sourceId, SummaryNode.Tree tree, Outcome<String> outcome) {
+        CopiedSummary summary = new CopiedSummary(sourceId, tree);
+        Failure revoked = grant.revoked(sourceId);
         if (revoked != null) {
             timers.schedule(0, () -> outcome.failed(revoked));
             return;

@@ -36,7 +36,7 @@ record Grant(DocumentAccess access, @Nullable ProgramAccess revocable) {
     /** Returns why a connection was closed. Without a token to renew, a revocation is permanent. */
     static Failure failure(Access.Denied denied) {
         return denied.code() == 503 ? Failure.temporary(0, denied.message())
-                : Failure.permanent(403, Reason.of(denied.message(), denied.key()));
+                : Reason.of(denied.message(), denied.key()).permanent(403);
     }
 
     /** Throws if the access lacks a scope. */

@@ -4,6 +4,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.sync.SyncHub;
 import dev.thalweg.sync.internal.HubConnection;
+import dev.thalweg.sync.internal.Hubs;
 import dev.thalweg.sync.internal.PushObserver;
 import dev.thalweg.sync.internal.SocketJoin;
 import java.util.function.Consumer;
@@ -34,7 +35,7 @@ final class LocalSubscription implements SyncSubscription, HubConnection.Client 
         service.use(key, hub -> {
             if (!left) {
                 pushes = service.observer(key, join.user());
-                connection = hub.connect(join, serviceId, this, (double) System.currentTimeMillis());
+                connection = Hubs.connect(hub, join, serviceId, this, (double) System.currentTimeMillis());
             }
         }, this::notJoined);
     }

@@ -57,8 +57,7 @@ class RestoredEntityTest {
         EntityOptions options = new EntityOptions(100, 100_000, 100, compacting.contains(name) ? 2 : 100_000, 60_000);
         ReplicatedEntity.open(new TextEntity(deletes, "\0", returned),
                 new ReplicatedEntity.Parameters("text", node, Membership.of(NODES), node,
-                        node, journal.journal(), options, (from, what) -> {}),
-                checked.get(name),
+                        node, journal.journal(), options, checked.get(name).attachTo((from, what) -> {})),
                 Outcome.then(Outcome.ignored(), entity -> {
                     nodes.put(name, entity);
                     entity.subscribe(new ReplicatedEntity.Listener<>() {

@@ -3,6 +3,7 @@ package dev.thalweg.testkit.workload;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Roster;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.OperationContext;
 import dev.thalweg.json.JsonValue;
@@ -44,7 +45,7 @@ public final class Clients<C extends SharedObject<?, ?>> implements Roster {
         names = NAMES.subList(0, count);
         channels = names.stream().map(open).toList();
         for (int i = 0; i < channels.size(); i++) {
-            channels.get(i).driver().bind(new Client(i));
+            ChannelDriver.of(channels.get(i)).bind(new Client(i));
             channels.get(i).connectionChanged(true, NAMES.get(i));
         }
     }
@@ -67,9 +68,9 @@ public final class Clients<C extends SharedObject<?, ?>> implements Roster {
             try {
                 for (int i = 0; i < channels.size(); i++) {
                     if (i == sent.client()) {
-                        channels.get(i).driver().process(sent.contents(), context, sent.operation());
+                        ChannelDriver.of(channels.get(i)).process(sent.contents(), context, sent.operation());
                     } else {
-                        channels.get(i).driver().process(JsonValue.parse(text), context, null);
+                        ChannelDriver.of(channels.get(i)).process(JsonValue.parse(text), context, null);
                     }
                 }
             } catch (ProtocolException e) {

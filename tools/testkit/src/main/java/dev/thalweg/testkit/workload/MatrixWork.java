@@ -1,5 +1,6 @@
 package dev.thalweg.testkit.workload;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonValue;
@@ -60,7 +61,7 @@ final class MatrixWork {
         if (full == null) {
             SharedMatrix matrix = SharedMatrix.TYPE.create("channel", "author");
             fill(matrix);
-            full = matrix.driver().summarize();
+            full = ChannelDriver.of(matrix).summarize();
         }
         return full;
     }

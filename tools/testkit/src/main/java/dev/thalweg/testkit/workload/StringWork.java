@@ -1,5 +1,6 @@
 package dev.thalweg.testkit.workload;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.string.Segment;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonNumber;
@@ -102,7 +103,7 @@ final class StringWork {
             string.insertText(string.getLength(), (100_000 + i) + " lines of a long text, each with its style.\n",
                     i % 2 == 0 ? JsonObject.EMPTY : style(i % 10));
         }
-        return string.driver().summarize();
+        return ChannelDriver.of(string).summarize();
     }
 
     private static Workload.Round editing(int count, Consumer<Clients<SharedString>> edits) {

@@ -1,5 +1,6 @@
 package dev.thalweg.testkit.workload;
 
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.tree.FieldSchema;
@@ -102,13 +103,13 @@ final class TreeWork {
             }
             columns.add(new JsonArray(column));
         }
-        SharedTree tree = SharedTree.TYPE.create("channel", "author", ids("author", space));
+        SharedTree tree = ids("author", space).create(SharedTree.TYPE, "channel", "author");
         tree.initialize(SCHEMA, TreeContent.of(new JsonArray(columns)));
-        return tree.driver().summarize();
+        return ChannelDriver.of(tree).summarize();
     }
 
     private static LoadedRound.Loader<SharedTree> loader(FinalSpace space) {
-        return (client, summary) -> SharedTree.TYPE.load("channel", client, summary, ids(client, space));
+        return (client, summary) -> ids(client, space).load(SharedTree.TYPE, "channel", client, summary);
     }
 
     /* The clients share one id space, so an allocation, which is made for 256 ids at a time, needs no message. */

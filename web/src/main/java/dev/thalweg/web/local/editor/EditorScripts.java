@@ -3,7 +3,7 @@ package dev.thalweg.web.local.editor;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.text.internal.AbstractText;
 import dev.thalweg.web.dom.El;
-import dev.thalweg.web.module.LocalModule;
+import dev.thalweg.web.module.internal.JsCollaborativeText;
 import java.util.List;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
@@ -36,7 +36,7 @@ final class EditorScripts {
 
     /** Returns the object that is a {@code CollaborativeText} when it is passed to JavaScript. */
     static Object export(RichText text) {
-        return LocalModule.export((AbstractText) text.collaborative());
+        return new JsCollaborativeText((AbstractText) text.collaborative());
     }
 
     @JSBody(params = {"editor", "loaded"}, script = """

@@ -52,7 +52,7 @@ public final class Errors {
 
     /** Returns an event or an error with the members by which pages know the cause of its failure. */
     public static JsonObject labelled(Plain members, Failure failure) {
-        Reason reason = failure.reason();
+        Reason reason = Reason.in(failure);
         members.put("key", failure.key());
         return reason == null ? members.build() : reason.addTo(members.put("sentence", reason.sentence()).build());
     }

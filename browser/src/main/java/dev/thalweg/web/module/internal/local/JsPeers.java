@@ -9,6 +9,7 @@ import dev.thalweg.sync.internal.PeerChannel;
 import dev.thalweg.sync.internal.PeerLink;
 import dev.thalweg.sync.internal.PeerTopology;
 import dev.thalweg.sync.internal.Replica;
+import dev.thalweg.sync.internal.peers.PeerSession;
 import dev.thalweg.web.module.internal.JsTokens;
 import dev.thalweg.web.module.internal.ServiceOptions;
 import dev.thalweg.web.module.internal.js.Errors;
@@ -90,7 +91,7 @@ public final class JsPeers {
             new LocalOpening(url, new Link.Transport() {
                 @Override
                 public <C> Link link(Replica<C> replica, EphemeralStore presence, SyncSession.Listener<C> listener) {
-                    PeerLink link = SyncSession.withPeers(settings, replica, presence, listener);
+                    PeerLink link = new PeerSession<>(settings, replica, presence, listener);
                     links.add(link);
                     return link;
                 }

@@ -13,6 +13,7 @@ import dev.thalweg.eventgraph.TextDocument;
 import dev.thalweg.eventgraph.TextPlayer;
 import dev.thalweg.eventgraph.TextUndoManager;
 import dev.thalweg.eventgraph.internal.TableJson;
+import dev.thalweg.eventgraph.internal.TextHost;
 import dev.thalweg.eventgraph.internal.TextJson;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -121,8 +122,8 @@ public final class JsText {
     @JSExport
     public Object collaborative() {
         if (collaborative == null) {
-            text().host().readOnly = () -> session != null && session.refusesEdits();
-            text().host().edited = this::edited;
+            TextHost.of(text()).readOnly = () -> session != null && session.refusesEdits();
+            TextHost.of(text()).edited = this::edited;
             collaborative = new JsCollaborativeText(text().collaborative());
         }
         return collaborative;

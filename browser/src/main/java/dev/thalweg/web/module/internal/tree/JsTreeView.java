@@ -1,6 +1,6 @@
 package dev.thalweg.web.module.internal.tree;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.dds.tree.TreeSchema;

@@ -1,6 +1,6 @@
 package dev.thalweg.web.module.internal.tree;
 
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.internal.TreeKernel;
 import dev.thalweg.web.module.internal.FormWrites;

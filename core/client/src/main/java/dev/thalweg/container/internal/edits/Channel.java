@@ -6,11 +6,11 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.internal.format.DeepContents;
 import dev.thalweg.container.internal.format.EditMarks;
 import dev.thalweg.dds.ChannelAttributes;
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.Roster;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelHost;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Coordinating;
@@ -132,7 +132,7 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
     private void bind(@Nullable SharedObject<?, ?> structure) {
         object = structure;
         if (object != null) {
-            object.driver().bind(this);
+            ChannelDriver.of(object).bind(this);
         }
         PositionalKernel positional = ChannelDriver.positional(object);
         repeating = positional instanceof RepeatingKernel kernel ? kernel : null;
@@ -191,7 +191,7 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
     /** Returns whether the channel is quarantined because of data that no correct program writes. */
     public boolean damaged() {
         load();
-        return quarantine != null && quarantine.fault() == Fault.MALFORMED;
+        return quarantine != null && Fault.of(quarantine) == Fault.MALFORMED;
     }
 
     /** Returns the sequence number of the last message that changed the channel. */
@@ -357,7 +357,7 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
             pending--;
             if (quarantine == null) {
                 // A listener that throws must neither end the rollback nor hide the exception that has caused it.
-                notifyObject(structure -> structure.driver().rollback(edit.operation()));
+                notifyObject(structure -> ChannelDriver.of(structure).rollback(edit.operation()));
             }
         }
     }
@@ -388,7 +388,7 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
 
     /** Closes the DDS. */
     void close(String reason) {
-        notifyObject(known -> known.driver().close(reason));
+        notifyObject(known -> ChannelDriver.of(known).close(reason));
     }
 
     void attaching() {
@@ -617,7 +617,7 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
             if (own == null) {
                 neighbours.watcher.applying(this, object, contents, context);
             }
-            object.driver().process(contents, context, own);
+            ChannelDriver.of(object).process(contents, context, own);
             neighbours.watcher.applied(this, object);
         } catch (ProtocolException e) {
             quarantine(context.sequenceNumber(), e);
@@ -636,7 +636,7 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
                 int undoes = kernel == null ? edit.undoes() : kernel.undoes(edit.operation(), edit.undoes());
                 kept = edit.marks();
                 ChannelDriver.currentEdit(structure).undoing(undoes,
-                        () -> structure.driver().resubmit(edit.operation()));
+                        () -> ChannelDriver.of(structure).resubmit(edit.operation()));
             }
             String refusal = kernel == null ? null : kernel.takeRefusal(edit.operation());
             if (refusal != null) {

@@ -12,11 +12,11 @@ import dev.thalweg.container.internal.connection.Events;
 import dev.thalweg.container.internal.connection.QuorumState;
 import dev.thalweg.container.internal.format.AttachSnapshot;
 import dev.thalweg.dds.ChannelAttributes;
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.dds.internal.OperationContext;
@@ -208,8 +208,7 @@ public final class DataStores implements PendingOp.Owner {
             }
             default -> {
                 store.unsupportedChange(context.sequenceNumber());
-                throw new ProtocolException(Fault.UNSUPPORTED,
-                        "unknown operation " + type + " on data store " + address);
+                throw Fault.UNSUPPORTED.exception("unknown operation " + type + " on data store " + address);
             }
         }
     }
@@ -218,7 +217,7 @@ public final class DataStores implements PendingOp.Owner {
     public Channel channel(String storeId, String channelId) throws ProtocolException {
         Channel channel = requireStore(storeId).channel(channelId);
         if (channel == null) {
-            throw new ProtocolException(Fault.MISSING, "no channel /" + storeId + "/" + channelId);
+            throw Fault.MISSING.exception("no channel /" + storeId + "/" + channelId);
         }
         return channel;
     }
@@ -226,7 +225,7 @@ public final class DataStores implements PendingOp.Owner {
     private DataStore requireStore(String id) throws ProtocolException {
         DataStore store = stores.get(id);
         if (store == null) {
-            throw new ProtocolException(Fault.MISSING, "no data store " + id);
+            throw Fault.MISSING.exception("no data store " + id);
         }
         return store;
     }
@@ -342,7 +341,7 @@ public final class DataStores implements PendingOp.Owner {
     public <C extends SharedObject<?, ?>> Channel create(DataStore store, String channelId, ChannelType<C> type,
             int attachedAt) {
         Channel channel = new Channel(neighbours, store.id(), channelId, type.attributes(),
-                type.create(channelId, replica, ids),
+                ids.create(type, channelId, replica),
                 null, attachedAt);
         add(store, channel);
         return channel;
@@ -352,7 +351,7 @@ public final class DataStores implements PendingOp.Owner {
     public @Nullable JsonValue sequencedSnapshot(SharedObject<?, ?> object) {
         try {
             return PositionalKernel
-                    .comparable(object.type().load(object.id(), replica, object.driver().summarize(), ids));
+                    .comparable(ids.load(object.type(), object.id(), replica, ChannelDriver.of(object).summarize()));
         } catch (ProtocolException | IllegalStateException e) {
             return null;
         }
@@ -465,7 +464,7 @@ public final class DataStores implements PendingOp.Owner {
             }
         } catch (ProtocolException e) {
             unreadable = e;
-            if (types.find(attributes.type()) instanceof TreeChannelType trees) {
+            if (types.find(attributes.type()) instanceof TreeChannelType<?> trees) {
                 object = (SharedObject<?, ?>) trees.unreadable(id, ids, e.getMessage());
             }
         }
@@ -482,7 +481,7 @@ public final class DataStores implements PendingOp.Owner {
 
     /** Loads the DDS of a channel. */
     SharedObject<?, ?> load(ChannelType<?> type, String id, SummaryNode.Tree tree) throws ProtocolException {
-        return type.load(id, replica, tree, ids);
+        return ids.load(type, id, replica, tree);
     }
 
     private ChannelAttributes attributes(DataStore store, String id, SummaryNode.Tree tree) throws ProtocolException {

@@ -38,8 +38,7 @@ public final class DeepContents {
     public static void require(JsonValue contents, SharedObject<?, ?> object) throws ProtocolException {
         int limit = object.type() instanceof TreeChannelType ? TreeChannelType.MAX_DEPTH : MAX_DEPTH;
         if (JsonDepth.exceeds(contents, limit)) {
-            throw new ProtocolException(Fault.UNSUPPORTED,
-                    "an operation has more than " + limit + " nested arrays and objects");
+            throw Fault.UNSUPPORTED.exception("an operation has more than " + limit + " nested arrays and objects");
         }
     }
 

@@ -114,7 +114,7 @@ public final class OpCompressor {
     static String unpack(JsonObject contents, @Nullable String compression, @Nullable Meter meter)
             throws ProtocolException {
         if (compression != null && !compression.equals(LZ4)) {
-            throw new ProtocolException(Fault.OPAQUE, "compression must be " + LZ4 + ", was " + compression);
+            throw Fault.OPAQUE.exception("compression must be " + LZ4 + ", was " + compression);
         }
         byte[] frame;
         try {
@@ -135,7 +135,7 @@ public final class OpCompressor {
         if (batch.size() != 1) {
             // Before grouping existed, the first message of a batch contained the contents of all. Fluid's 2.x clients
             // do not do this.
-            throw new ProtocolException(Fault.OPAQUE, PACKED + " must hold one operation, has " + batch.size());
+            throw Fault.OPAQUE.exception(PACKED + " must hold one operation, has " + batch.size());
         }
         return JsonCasts.object(batch.get(0), PACKED);
     }

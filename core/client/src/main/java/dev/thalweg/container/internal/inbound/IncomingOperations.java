@@ -207,7 +207,7 @@ public final class IncomingOperations {
             case "rejoin" -> {}
             default -> {
                 writer.unreadable(sequenceNumber, "unknown type " + type);
-                throw new ProtocolException(Fault.UNSUPPORTED, "unknown runtime operation " + type);
+                throw Fault.UNSUPPORTED.exception("unknown runtime operation " + type);
             }
         }
     }

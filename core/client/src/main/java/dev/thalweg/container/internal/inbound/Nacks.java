@@ -241,6 +241,6 @@ public final class Nacks {
 
     private static Failure failure(Nack nack, double wait) {
         return new Failure(nack.code(), "rejected by the service: " + nack.message(), true, wait,
-                Reason.of(nack.message(), nack.key()));
+                Reason.details(Reason.of(nack.message(), nack.key())));
     }
 }

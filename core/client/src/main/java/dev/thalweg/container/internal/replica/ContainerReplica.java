@@ -23,6 +23,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.internal.Fault;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.Reasons;
@@ -329,7 +330,7 @@ public final class ContainerReplica implements Interceptor {
 
     @Override
     public void quarantined(ProtocolException cause) {
-        note(checks.judge(cause.fault(), cause.getMessage()));
+        note(checks.judge(Fault.of(cause), cause.getMessage()));
     }
 
     private void process(SequencedMessage message) {
@@ -407,7 +408,7 @@ public final class ContainerReplica implements Interceptor {
                         marks = packed.marks();
                         undecodable = packed.cause();
                         problem = worse(problem,
-                                ReplicaChecks.problemOf(undecodable.fault(), undecodable.getMessage()));
+                                ReplicaChecks.problemOf(Fault.of(undecodable), undecodable.getMessage()));
                     }
                     case MessageDecoder.Content.Chunk ignored -> {}
                 }

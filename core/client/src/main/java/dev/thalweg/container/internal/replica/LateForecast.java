@@ -5,7 +5,7 @@ import dev.thalweg.container.internal.edits.Channel;
 import dev.thalweg.container.internal.format.EditMarks;
 import dev.thalweg.container.internal.format.EncodedHandles;
 import dev.thalweg.container.internal.work.LateCheck;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Coordinating;
 import dev.thalweg.dds.internal.Kernel;
 import dev.thalweg.dds.internal.RemovingKernel;

@@ -2,8 +2,8 @@ package dev.thalweg.container.internal.replica;
 
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.edits.Channel;
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.internal.Node;
 import dev.thalweg.dds.tree.internal.TreeKernel;

@@ -4,7 +4,7 @@ import dev.thalweg.container.Quorum;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.edits.Channel;
 import dev.thalweg.container.internal.format.RestoreClient;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.OperationContext;

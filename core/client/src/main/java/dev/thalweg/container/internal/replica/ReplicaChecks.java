@@ -95,10 +95,11 @@ final class ReplicaChecks {
 
     /** Returns the problem of a message or an operation that was ignored. */
     ReplicaProblem unreadable(ProtocolException cause) {
-        ReplicaProblem problem = judge(cause.fault() == Fault.MISSING && incomplete ? Fault.UNSUPPORTED : cause.fault(),
+        ReplicaProblem problem = judge(Fault.of(cause) == Fault.MISSING && incomplete ? Fault.UNSUPPORTED
+                : Fault.of(cause),
                 cause.getMessage());
         incomplete |= problem.kind() == Kind.UNKNOWN;
-        blind |= cause.fault() == Fault.OPAQUE;
+        blind |= Fault.of(cause) == Fault.OPAQUE;
         return problem;
     }
 

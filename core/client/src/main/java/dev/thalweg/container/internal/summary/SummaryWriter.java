@@ -8,6 +8,7 @@ import dev.thalweg.container.internal.edits.DocumentParts;
 import dev.thalweg.container.internal.format.DocumentFormat;
 import dev.thalweg.container.internal.format.SummaryBase;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.IdCompressor;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.ProtocolState;
@@ -250,7 +251,7 @@ public final class SummaryWriter {
     }
 
     public static SummaryNode.Tree written(Channel channel, SharedObject<?, ?> object) {
-        Map<String, SummaryNode> entries = new LinkedHashMap<>(object.driver().summarize().entries());
+        Map<String, SummaryNode> entries = new LinkedHashMap<>(ChannelDriver.of(object).summarize().entries());
         entries.put(DocumentFormat.ATTRIBUTES, SummaryNode.Blob.of(channel.attributes().toJson().toJson()));
         return new SummaryNode.Tree(entries);
     }

@@ -9,6 +9,7 @@ import dev.thalweg.container.internal.replica.RetainedContent;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
@@ -96,7 +97,8 @@ public final class DocumentVersions {
     }
 
     public static void find(DocumentService document, int sequenceNumber, Outcome<EarlierVersion> outcome) {
-        document.history(HistoryRequest.POINT, JsonObject.of("sequenceNumber", JsonValue.of(sequenceNumber)),
+        HistoryService.request(document, HistoryRequest.POINT,
+                JsonObject.of("sequenceNumber", JsonValue.of(sequenceNumber)),
                 Outcome.then(outcome, point -> outcome.succeeded(new EarlierVersion(document,
                         point.get("summary") instanceof JsonString commit ? commit.value() : "", sequenceNumber))));
     }
@@ -152,7 +154,7 @@ public final class DocumentVersions {
 
     private static void pages(DocumentService document, HistoryRequest request, JsonObject arguments,
             List<JsonValue> earlier, Outcome<JsonObject> outcome) {
-        document.history(request, arguments, Outcome.then(outcome, page -> {
+        HistoryService.request(document, request, arguments, Outcome.then(outcome, page -> {
             if (!(page.get("edits") instanceof JsonArray edits)) {
                 outcome.succeeded(page);
                 return;
@@ -242,7 +244,8 @@ public final class DocumentVersions {
             withBytes.run();
             return;
         }
-        unlessIncomplete(outcome, () -> services.service().createCopy(newId, copy, new Outcome<>() {
+        unlessIncomplete(outcome,
+                () -> services.service().createCopy(newId, copy.source(), copy.tree(), new Outcome<>() {
             @Override
             public void succeeded(String id) {
                 outcome.succeeded(id);

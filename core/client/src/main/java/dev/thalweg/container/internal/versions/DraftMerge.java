@@ -2,7 +2,6 @@ package dev.thalweg.container.internal.versions;
 
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.ContainerEvent;
-import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.container.internal.connection.Connection;
@@ -238,7 +237,7 @@ final class DraftMerge {
             });
             stop();
             try {
-                container.submissions.reject(new RejectedEdit(rejection, edits), 0);
+                container.submissions.reject(RejectedEdits.of(rejection, edits), 0);
             } catch (Throwable e) {
                 container.events.failed(e);
             }

@@ -2,7 +2,7 @@ package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.internal.edits.Channel;
 import dev.thalweg.container.internal.edits.ReturnReasons;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;

@@ -14,7 +14,7 @@ import dev.thalweg.container.internal.edits.Reachability;
 import dev.thalweg.container.internal.edits.ReturnReasons;
 import dev.thalweg.container.internal.edits.Submissions;
 import dev.thalweg.container.internal.format.EditMarks;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.Marks;

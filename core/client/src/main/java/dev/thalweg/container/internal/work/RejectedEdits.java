@@ -1,10 +1,12 @@
 package dev.thalweg.container.internal.work;
 
 import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.platform.internal.ThrowableCollector;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
@@ -24,14 +26,25 @@ public final class RejectedEdits {
     private @Nullable Failure unreceived;
     private @Nullable Failure awaited;
 
+    /** Returns what applications learn about rejected operations. */
+    public static RejectedEdit of(Rejection rejection, List<UnsentEdit> edits) {
+        return new RejectedEdit(rejection.reason(), rejection.field(), rejection.code(), rejection.cause().labels(),
+                edits);
+    }
+
+    /** Returns why an edit was rejected. */
+    public static Rejection rejection(RejectedEdit edit) {
+        return new Rejection(new Reason(edit.reason(), edit.labels()), edit.field(), edit.code());
+    }
+
     /** Returns the failure for callers that wait for the edit. */
     public static Failure failure(RejectedEdit edit) {
-        return failure(edit.rejection());
+        return failure(rejection(edit));
     }
 
     /** Returns the failure for callers that wait for an edit which was rejected for a reason. */
     public static Failure failure(Rejection rejection) {
-        return new Failure(403, Reasons.editRejected(rejection.reason()), false, 0, rejection.cause());
+        return new Failure(403, Reasons.editRejected(rejection.reason()), false, 0, Reason.details(rejection.cause()));
     }
 
     /** Notes that a waiting caller receives a failure, which may be that of the rejection that is told next. */

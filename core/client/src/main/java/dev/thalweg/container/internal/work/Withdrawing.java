@@ -1,6 +1,5 @@
 package dev.thalweg.container.internal.work;
 
-import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.UnsentEdit;
 import dev.thalweg.container.internal.connection.Connection;
 import dev.thalweg.container.internal.connection.DelayedTasks;
@@ -16,9 +15,9 @@ import dev.thalweg.container.internal.edits.StoredOperation;
 import dev.thalweg.container.internal.edits.Submissions;
 import dev.thalweg.container.internal.edits.UnsentEdits;
 import dev.thalweg.container.internal.format.EncodedHandles;
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.internal.RemovingKernel;
@@ -203,7 +202,7 @@ final class Withdrawing {
         }
         if (rejection != null && !edits.isEmpty()) {
             int number = oldest;
-            tasks.afterMessage(() -> submissions.reject(new RejectedEdit(rejection, edits), number));
+            tasks.afterMessage(() -> submissions.reject(RejectedEdits.of(rejection, edits), number));
         }
     }
 

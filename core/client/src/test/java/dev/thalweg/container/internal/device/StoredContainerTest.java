@@ -21,6 +21,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.claims.SharedClaims;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.string.SharedString;
@@ -278,7 +279,7 @@ class StoredContainerTest {
         SharedDirectory root = MarkedEdit.get(third.container(), SharedDirectory.TYPE);
         var created = root.getSubDirectory("new");
         assertThat(created.keys()).containsExactlyInAnyOrder("tab0", "tab1");
-        root.driver().check();
+        ChannelDriver.of(root).check();
         third.link.restore();
         rig.service.advance(20_000);
         created.set("later", JsonValue.of(1));

@@ -10,6 +10,7 @@ import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.directory.SharedDirectory;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.storage.SummaryNode;
@@ -29,10 +30,10 @@ class RootDirectoryTest {
         SharedDirectory directory = SharedDirectory.TYPE.load("root", "r", written);
         assertThat(directory.type().attributes().type()).isEqualTo(RootDirectory.TYPE);
         assertThat(directory.getWorkingDirectory("initial-objects-key").keys()).containsExactly("gauges", "9");
-        assertThat(RootDirectory.read(directory.driver().summarize())).isEqualTo(paths);
+        assertThat(RootDirectory.read(ChannelDriver.of(directory).summarize())).isEqualTo(paths);
         paths.remove("9");
         written = RootDirectory.write(paths, DocumentFormat.rootDirectoryAttributes());
-        assertThat(SharedDirectory.TYPE.load("root", "r", written).driver().summarize().text("header"))
+        assertThat(ChannelDriver.of(SharedDirectory.TYPE.load("root", "r", written)).summarize().text("header"))
                 .isEqualTo(written.text("header"));
     }
 

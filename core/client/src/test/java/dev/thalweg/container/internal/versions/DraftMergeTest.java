@@ -17,6 +17,7 @@ import dev.thalweg.driver.DeltaConnection;
 import dev.thalweg.driver.DeltaListener;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.loopback.internal.LoopbackBackup;
@@ -323,7 +324,7 @@ class DraftMergeTest {
     private void onConnect(BiFunction<DocumentService, Object[], DeltaConnection> connect) {
         rig.front = link -> proxy(ServiceFactory.class, (factory, open, id) -> {
             DocumentService document = link.open((String) id[0]);
-            return proxy(DocumentService.class, (self, method, arguments) -> method.getName().equals("connect")
+            return proxy(HistoryService.class, (self, method, arguments) -> method.getName().equals("connect")
                     ? connect.apply(document, arguments) : method.invoke(document, arguments));
         });
     }

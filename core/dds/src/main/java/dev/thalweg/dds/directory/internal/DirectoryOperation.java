@@ -73,8 +73,7 @@ public sealed interface DirectoryOperation extends ChannelOperation {
         String type = object.string("type");
         String path = object.string("path");
         if (path.length() >= Paths.MAX_DEPTH && Paths.names(path).size() >= Paths.MAX_DEPTH) {
-            throw new ProtocolException(Fault.UNSUPPORTED,
-                    "a path must have fewer than " + Paths.MAX_DEPTH + " names: " + path);
+            throw Fault.UNSUPPORTED.exception("a path must have fewer than " + Paths.MAX_DEPTH + " names: " + path);
         }
         return switch (type) {
             case "set" -> new Set(path, object.string("key"), PlainValue.unwrap(object.object("value")));

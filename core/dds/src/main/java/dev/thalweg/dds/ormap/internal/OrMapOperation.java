@@ -82,7 +82,7 @@ public sealed interface OrMapOperation extends ChannelOperation {
         JsonObject object = JsonCasts.object(contents, "OR-map operation");
         String type = object.string("type");
         String key = object.string("key");
-        HidingMap<OrMapValue> delta = mode.empty().read(object.require("delta"), "delta");
+        HidingMap<OrMapValue> delta = OrMapValue.emptyMap(mode).read(object.require("delta"), "delta");
         OrMapOperation operation = switch (type) {
             case "open" -> new Open(key, delta);
             case "increment" -> new Increment(key, amount(object), delta);

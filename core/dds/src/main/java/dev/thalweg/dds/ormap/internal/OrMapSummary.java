@@ -33,6 +33,6 @@ public final class OrMapSummary {
         if (!word.equals(mode.word())) {
             throw new ProtocolException("mode must be " + mode.word() + ", was " + word);
         }
-        return mode.empty().read(header.require("state"), "state");
+        return OrMapValue.emptyMap(mode).read(header.require("state"), "state");
     }
 }

@@ -1,8 +1,10 @@
 package dev.thalweg.dds.ormap.internal;
 
+import dev.thalweg.crdt.HidingMap;
 import dev.thalweg.crdt.LWWRegister;
 import dev.thalweg.crdt.Lattice;
 import dev.thalweg.crdt.PNCounter;
+import dev.thalweg.dds.ormap.OrMapMode;
 import dev.thalweg.json.JsonValue;
 
 /** The value of a key. All keys of a map have the same kind of value. */
@@ -77,5 +79,13 @@ public sealed interface OrMapValue extends Lattice<OrMapValue> {
     private static IllegalStateException mixed(OrMapValue one, OrMapValue other) {
         return new IllegalStateException("cannot join a counter and a register: " + one.toJson().toJson() + " and "
                 + other.toJson().toJson());
+    }
+
+    /** Returns an empty map for the values of a mode. Their timestamps are sequence numbers. */
+    static HidingMap<OrMapValue> emptyMap(OrMapMode mode) {
+        return HidingMap.<OrMapValue>of((json, what) -> switch (mode) {
+            case TALLY -> new Tally(PNCounter.read(json, what));
+            case REGISTER -> new Register(LWWRegister.until(Integer.MAX_VALUE).read(json, what));
+        });
     }
 }

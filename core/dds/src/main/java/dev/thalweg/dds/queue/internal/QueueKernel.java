@@ -125,7 +125,7 @@ public final class QueueKernel implements Kernel<QueueOperation, QueueEvent>, Re
     @Override
     public List<QueueEvent> rollback(QueueOperation operation) {
         pending.rollback(operation);
-        return List.of(new Aborted(operation));
+        return List.of(new Aborted(operation.toJson()));
     }
 
     @Override
@@ -197,19 +197,19 @@ public final class QueueKernel implements Kernel<QueueOperation, QueueEvent>, Re
             case QueueOperation.Acquire acquire -> {
                 JsonValue item = items.pollFirst();
                 if (item == null) {
-                    yield new Missed(acquire);
+                    yield new Missed(acquire.toJson());
                 }
                 track(new Job(acquire.acquireId(), item, clientId));
                 yield new Acquired(acquire.acquireId(), item, clientId, local);
             }
             case QueueOperation.Complete complete -> {
                 Job job = untrack(complete.acquireId());
-                yield job == null ? new Missed(complete) : new Completed(job.acquireId(), job.value(), local);
+                yield job == null ? new Missed(complete.toJson()) : new Completed(job.acquireId(), job.value(), local);
             }
             case QueueOperation.Release release -> {
                 Job job = untrack(release.acquireId());
                 if (job == null) {
-                    yield new Missed(release);
+                    yield new Missed(release.toJson());
                 }
                 items.addLast(job.value());
                 yield new Added(job.value(), job.acquireId(), local);

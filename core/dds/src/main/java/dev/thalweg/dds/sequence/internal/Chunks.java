@@ -165,7 +165,7 @@ public final class Chunks {
         JsonObject chunk = JsonCasts.object(JsonValue.parse(content.requireText(name, what)), name);
         String version = chunk.optionalString("version");
         if (version != null && !version.equals("1")) {
-            throw new ProtocolException(Fault.UNSUPPORTED, what + " has the unknown version " + version);
+            throw Fault.UNSUPPORTED.exception(what + " has the unknown version " + version);
         }
         return chunk;
     }

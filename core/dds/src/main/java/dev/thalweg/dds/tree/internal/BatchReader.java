@@ -132,7 +132,7 @@ final class BatchReader {
 
     private void read(int index) throws ProtocolException {
         if (++depth > MAX_DEPTH) {
-            throw new ProtocolException(Fault.UNSUPPORTED, "shapes are nested deeper than the limit of " + MAX_DEPTH);
+            throw Fault.UNSUPPORTED.exception("shapes are nested deeper than the limit of " + MAX_DEPTH);
         }
         Shape shape = shapes[index];
         switch (shape.kind) {
@@ -155,8 +155,7 @@ final class BatchReader {
             int before = at;
             read(shape);
             if (at == before && ++repeated > MAX_COUNT) {
-                throw new ProtocolException(Fault.UNSUPPORTED,
-                        "the field batch has more than " + MAX_COUNT + " nodes without data");
+                throw Fault.UNSUPPORTED.exception("the field batch has more than " + MAX_COUNT + " nodes without data");
             }
         }
     }

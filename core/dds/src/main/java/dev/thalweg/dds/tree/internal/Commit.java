@@ -217,4 +217,15 @@ public final class Commit {
         }
         return false;
     }
+
+    /** Returns the commit of an edit if only one stack has retained it, which may then change what undoes it. */
+    public static @Nullable Commit unshared(Owner edit) {
+        return edit.unshared();
+    }
+
+    /** The superclass of {@code TreeCommit}. */
+    public abstract static class Owner extends Undoable.Owner {
+        /** See {@link Commit#unshared}. */
+        protected abstract @Nullable Commit unshared();
+    }
 }

@@ -1,7 +1,7 @@
 package dev.thalweg.dds.tree.internal;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.ChannelDriver;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

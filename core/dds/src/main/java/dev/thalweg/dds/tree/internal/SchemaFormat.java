@@ -115,6 +115,6 @@ public final class SchemaFormat {
                 return new FieldSchema(kind, field.array("types").strings());
             }
         }
-        throw new ProtocolException(Fault.UNSUPPORTED, "the field kind " + name + " is not supported here");
+        throw Fault.UNSUPPORTED.exception("the field kind " + name + " is not supported here");
     }
 }

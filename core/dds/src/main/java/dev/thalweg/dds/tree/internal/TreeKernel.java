@@ -1,10 +1,10 @@
 package dev.thalweg.dds.tree.internal;
 
-import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
@@ -675,7 +675,7 @@ public final class TreeKernel
                 throw new ProtocolException("another client uses the session " + author.uuid);
             }
             if (reference < summaries.unreadUntil) {
-                throw new ProtocolException(Fault.UNSUPPORTED, summaries.unread);
+                throw Fault.UNSUPPORTED.exception(summaries.unread);
             }
             TreeSchema previous = null;
             // The author's view can have an upgrade that was dropped.

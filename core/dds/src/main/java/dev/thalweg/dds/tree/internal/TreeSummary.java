@@ -51,8 +51,8 @@ final class TreeSummary {
         JsonValue version = json.require("version");
         double number = version instanceof JsonNumber known ? known.value() : 0;
         if (number != 3 && number != 4 && number != 6 && number != 7) {
-            throw new ProtocolException(Wire.faultOfUnknown(version),
-                    what + " has version " + version.toJson() + "; known are 3, 4, 6 and 7");
+            throw Wire.faultOfUnknown(version)
+                    .exception(what + " has version " + version.toJson() + "; known are 3, 4, 6 and 7");
         }
     }
 

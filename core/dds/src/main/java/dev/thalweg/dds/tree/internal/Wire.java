@@ -40,8 +40,8 @@ final class Wire {
         JsonValue version = json.require("version");
         double number = version instanceof JsonNumber known ? known.value() : 0;
         if (number < 1 || number > newest || number != (int) number) {
-            throw new ProtocolException(faultOfUnknown(version),
-                    what + " has version " + version.toJson() + "; known are 1 to " + newest);
+            throw faultOfUnknown(version)
+                    .exception(what + " has version " + version.toJson() + "; known are 1 to " + newest);
         }
         return (int) number;
     }

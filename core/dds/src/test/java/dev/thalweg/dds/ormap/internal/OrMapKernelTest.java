@@ -9,7 +9,8 @@ import dev.thalweg.json.JsonValue;
 import org.junit.jupiter.api.Test;
 
 class OrMapKernelTest {
-    private final OrMapKernel kernel = new OrMapKernel(OrMapMode.REGISTER, "a", OrMapMode.REGISTER.empty());
+    private final OrMapKernel kernel = new OrMapKernel(OrMapMode.REGISTER, "a",
+            OrMapValue.emptyMap(OrMapMode.REGISTER));
 
     @Test
     void rejectedLocalWriteIsReverted() {

@@ -62,7 +62,7 @@ final class EdgeAccess {
         TokenRules.Rejected invalid = verdict instanceof TokenRules.Verified verified
                 ? verified.rejection(null, null, timers.now() / 1000) : (TokenRules.Rejected) verdict;
         if (invalid != null) {
-            rejected.accept(Failure.permanent(invalid.problem().status(), invalid.reason()));
+            rejected.accept(invalid.reason().permanent(invalid.problem().status()));
             return null;
         }
         TokenClaims claims = ((TokenRules.Verified) verdict).claims();

@@ -18,6 +18,7 @@ import dev.thalweg.sync.SyncHub;
 import dev.thalweg.sync.SyncSession;
 import dev.thalweg.sync.internal.HubConnection;
 import dev.thalweg.sync.internal.HubMessages;
+import dev.thalweg.sync.internal.Hubs;
 import dev.thalweg.sync.internal.SocketJoin;
 import dev.thalweg.sync.internal.SyncRequests;
 import java.util.ArrayList;
@@ -237,8 +238,8 @@ public final class EdgeConnection {
         if (presence != null) {
             hub.restoreDepartures(presence);
         }
-        HubConnection subscribed = presence == null ? hub.connect(client.join, id, output, now)
-                : hub.resume(client.join, id, output, now);
+        HubConnection subscribed = presence == null ? Hubs.connect(hub, client.join, id, output, now)
+                : Hubs.resume(hub, client.join, id, output, now);
         connection = subscribed;
         if (closed) {
             // After the other connections have been resumed, because they must be told.

@@ -1,6 +1,7 @@
 package dev.thalweg.replication.eventsourcing.internal;
 
 import dev.thalweg.crdt.VersionVector;
+import dev.thalweg.replication.eventsourcing.ReplicatedEntity.Reports;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,26 @@ public final class CheckedEntities {
     private final Map<String, Closed> closed = new LinkedHashMap<>();
 
     private record Closed(RestartCheck check, VersionVector durable, VersionVector seen) {}
+
+    private record NodeReports(Reports reports, CheckedEntities checked) implements Reports {
+        @Override
+        public void refused(String source, String what) {
+            reports.refused(source, what);
+        }
+    }
+
+    /**
+     * Returns reports with which an entity uses these checks, and so does not repeat that of an earlier opening. All
+     * these entities must have the same journal and node name.
+     */
+    public Reports attachTo(Reports reports) {
+        return new NodeReports(reports, this);
+    }
+
+    /** Returns the checks that are {@linkplain #attachTo attached} to the reports of an entity, or else new ones. */
+    public static CheckedEntities of(Reports reports) {
+        return reports instanceof NodeReports node ? node.checked : new CheckedEntities();
+    }
 
     /**
      * Keeps the check of an entity that is being closed.

@@ -4,7 +4,6 @@ import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.restore.internal.LinkedParts;
@@ -211,8 +210,8 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
                     () -> link.prepare(tenant, documentId, scopes));
         }
         if (permitted == null) {
-            throw new ServiceException(Failure.permanent(403,
-                    Reason.of("This record does not exist or has been deleted", "linkRecordMissing")));
+            throw new ServiceException(Reason.of("This record does not exist or has been deleted", "linkRecordMissing")
+                    .permanent(403));
         }
         return permitted;
     }

@@ -12,6 +12,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.WriteScopes;
@@ -227,6 +228,6 @@ public final class History {
 
     static Refusal refusal(Failure failure) {
         return new Refusal(failure.code(), failure.message(), failure.code() == 503 ? RETRY_SECONDS : 0,
-                failure.reason());
+                Reason.in(failure));
     }
 }

@@ -10,6 +10,7 @@ import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.server.internal.http.rest.Refusal;
@@ -50,7 +51,8 @@ public record Restores(BiFunction<TokenClaims, Timers, ServiceFactory> clients) 
             Exception cause = unexpected.get();
             if (cause == null && e.getCause() instanceof ServiceException refused) {
                 Failure failure = refused.failure();
-                throw new Refusal(failure.code() < 400 ? 503 : failure.code(), failure.message(), 0, failure.reason());
+                throw new Refusal(failure.code() < 400 ? 503 : failure.code(), failure.message(), 0,
+                        Reason.in(failure));
             }
             throw new StoreException("cannot restore " + request.documentId(), cause == null ? e : cause);
         } catch (InterruptedException e) {

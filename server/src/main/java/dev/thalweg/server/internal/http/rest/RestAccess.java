@@ -79,7 +79,7 @@ public final class RestAccess {
     private static TokenClaims localFirst(TokenClaims claims, boolean writes) throws Refusal {
         Failure refusal = SyncRequests.refusal(claims, writes);
         if (refusal != null) {
-            throw new Refusal(refusal.code(), refusal.message(), 0, refusal.reason());
+            throw new Refusal(refusal.code(), refusal.message(), 0, Reason.in(refusal));
         }
         return claims;
     }

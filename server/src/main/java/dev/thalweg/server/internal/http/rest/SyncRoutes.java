@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.internal.http.route.Match;
@@ -77,7 +78,8 @@ public final class SyncRoutes {
             ask(new Call(new DocumentKey(claims.tenantId(), claims.documentId()), exchange, workers), route.request(),
                     SyncRequests.from(Credential.user(claims), route.hasBody() ? request.json() : JsonObject.EMPTY));
         } catch (Refusal e) {
-            exchange.respond(error(new Failure(e.status(), String.valueOf(e.getMessage()), false, 0, e.reason())));
+            exchange.respond(error(
+                    new Failure(e.status(), String.valueOf(e.getMessage()), false, 0, Reason.details(e.reason()))));
         } catch (ProtocolException e) {
             exchange.respond(error(Failure.permanent(400, String.valueOf(e.getMessage()))));
         }

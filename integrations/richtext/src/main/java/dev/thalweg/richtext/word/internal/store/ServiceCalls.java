@@ -5,7 +5,6 @@ import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.FullQuota;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
-import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.internal.Reason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -35,7 +34,7 @@ public final class ServiceCalls {
         var _ = document.onDeferredEdit(edit -> {
             if (edit != null && FullQuota.of(edit).isPresent()) {
                 refused.completeExceptionally(
-                        new ServiceException(Failure.permanent(429, Reason.of(edit.reason(), edit.key()))));
+                        new ServiceException(Reason.of(edit.reason(), edit.key()).permanent(429)));
             }
         });
         document.edit(change);

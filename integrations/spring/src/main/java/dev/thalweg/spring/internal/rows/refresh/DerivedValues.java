@@ -1,7 +1,7 @@
 package dev.thalweg.spring.internal.rows.refresh;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;

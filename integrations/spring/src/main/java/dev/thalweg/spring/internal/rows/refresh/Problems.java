@@ -35,12 +35,13 @@ public final class Problems {
     public synchronized ServiceException report(Object subject, RuntimeException cause) {
         Failure failure;
         if (cause instanceof ServiceException) {
-            failure = Failure.temporary(503, Reasons.documentUnavailable());
+            failure = Reasons.documentUnavailable().temporary(503);
         } else if (Failures.isTransient(cause)) {
-            failure = Failure.temporary(503, Reasons.busy(LinkedTables.UNAVAILABLE));
+            failure = Reasons.busy(LinkedTables.UNAVAILABLE).temporary(503);
         } else {
-            failure = Failure.permanent(UNREADABLE, Failures.cause(cause, Rejected.class).map(Rejected::reason)
-                    .orElse(Reason.of("This record cannot be read from the database", "linkUnreadable")));
+            failure = Failures.cause(cause, Rejected.class).map(Rejected::reason)
+                    .orElse(Reason.of("This record cannot be read from the database", "linkUnreadable"))
+                            .permanent(UNREADABLE);
         }
         Problem earlier = problems.put(subject.toString(), new Problem(failure.message(), System.nanoTime()));
         if (earlier == null || !earlier.reason.equals(failure.message())) {

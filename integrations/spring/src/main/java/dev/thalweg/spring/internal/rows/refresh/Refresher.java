@@ -394,7 +394,7 @@ public final class Refresher {
     }
 
     public static ServiceException unavailable(Exception cause) {
-        ServiceException exception = new ServiceException(Failure.temporary(503, Reasons.documentUnavailable()));
+        ServiceException exception = new ServiceException(Reasons.documentUnavailable().temporary(503));
         exception.initCause(cause);
         return exception;
     }

@@ -6,7 +6,6 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.restore.internal.LinkedParts;
@@ -168,7 +167,7 @@ public final class LinkRestore implements LinkedParts {
                     tables.deletedRows(form.document(), container.sequenceNumber(), widened, pastStates::add));
         } catch (RuntimeException e) {
             throw Failures.isTransient(e)
-                    ? new RestoreRefused(Failure.permanent(503, Reasons.busy(LinkedTables.UNAVAILABLE)))
+                    ? new RestoreRefused(Reasons.busy(LinkedTables.UNAVAILABLE).permanent(503))
                     : e;
         }
         rows.omitted.forEach(each -> omit.accept(each.reason(tree.part)));
@@ -180,7 +179,7 @@ public final class LinkRestore implements LinkedParts {
             // A constructor can check several values together.
             LOG.log(Level.DEBUG, "The record refuses the values of a restore", e);
             throw new RestoreRefused(
-                    Failure.permanent(403, Reason.of("This form does not fit its record", "linkNotSaved")));
+                    Reason.of("This form does not fit its record", "linkNotSaved").permanent(403));
         }
         tree.in(container).root().update(old -> record);
     }

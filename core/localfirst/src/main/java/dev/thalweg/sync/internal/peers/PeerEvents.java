@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal.peers;
 
 import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.eventgraph.EventRun;
@@ -6,7 +6,9 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.sync.SyncDocument;
 import dev.thalweg.sync.internal.GraphReplica;
+import dev.thalweg.sync.internal.MessageSize;
 import dev.thalweg.sync.internal.SyncJson;
 import dev.thalweg.sync.internal.VersionVectors;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal.peers;
 
 import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.eventgraph.EventRun;
@@ -13,12 +13,16 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.platform.internal.Throwables;
+import dev.thalweg.sync.SyncClient;
+import dev.thalweg.sync.SyncSession;
 import dev.thalweg.sync.internal.GraphReplica;
 import dev.thalweg.sync.internal.HttpSyncTransport;
 import dev.thalweg.sync.internal.PeerLink;
 import dev.thalweg.sync.internal.Relay;
 import dev.thalweg.sync.internal.Replica;
+import dev.thalweg.sync.internal.SessionConnection;
 import dev.thalweg.sync.internal.SessionTokens;
+import dev.thalweg.sync.internal.SocketTransport;
 import dev.thalweg.sync.internal.VerifiedReplica;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> the type of a change of the document
  */
-final class PeerSession<C> implements PeerLink {
+public final class PeerSession<C> implements PeerLink {
     private static final double TICK_MILLIS = 1_000;
     /* After this time, a document opens although the listed editors have not responded. */
     private static final double OPEN_MILLIS = 30_000;
@@ -62,7 +66,7 @@ final class PeerSession<C> implements PeerLink {
 
     private record Waiting(int events, int question, Outcome<SyncClient.SyncReport> outcome) {}
 
-    PeerSession(PeerLink.Settings settings, Replica<C> replica, EphemeralStore store,
+    public PeerSession(PeerLink.Settings settings, Replica<C> replica, EphemeralStore store,
             SyncSession.Listener<C> listener) {
         this.replica = replica;
         this.listener = listener;
@@ -174,7 +178,7 @@ final class PeerSession<C> implements PeerLink {
             boolean sent = each.events() <= exchange.acknowledged();
             if ((alone || each.question() <= answered) && (sent || !allowsEdits()) && waiting.remove(each)) {
                 guarded(sent ? () -> each.outcome().succeeded(REPORT)
-                        : () -> each.outcome().failed(SyncClient.READ_ONLY));
+                        : () -> each.outcome().failed(SessionTokens.readOnly()));
             }
         }
     }

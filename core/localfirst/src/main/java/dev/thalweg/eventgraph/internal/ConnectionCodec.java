@@ -1,8 +1,9 @@
-package dev.thalweg.eventgraph;
+package dev.thalweg.eventgraph.internal;
 
-import dev.thalweg.eventgraph.internal.FrameCodec;
-import dev.thalweg.eventgraph.internal.Nesting;
-import dev.thalweg.eventgraph.internal.SyncFrame;
+import dev.thalweg.eventgraph.DocumentKind;
+import dev.thalweg.eventgraph.EventGraph;
+import dev.thalweg.eventgraph.EventId;
+import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -16,9 +17,9 @@ import java.util.Map;
 
 /**
  * The binary messages of a connection, as {@code docs/specifications/sync-api.md} specifies them. Numbers, values and
- * operations are encoded as in {@link EventFormat}.
+ * operations are encoded as in {@code EventFormat}.
  */
-final class ConnectionCodec implements FrameCodec {
+public final class ConnectionCodec implements FrameCodec {
     /* These two limit the memory of a table. Signed documents use a new name in each message. */
     private static final int MAX_AGENTS = 128;
     private static final int LONGEST_AGENT = 200;
@@ -40,7 +41,7 @@ final class ConnectionCodec implements FrameCodec {
     /* Where the previous operation of the current message ended. */
     private int cursor;
 
-    ConnectionCodec(DocumentKind kind) {
+    public ConnectionCodec(DocumentKind kind) {
         this.kind = kind;
         positions = kind == DocumentKind.TEXT || kind == DocumentKind.LIST;
     }
@@ -88,21 +89,21 @@ final class ConnectionCodec implements FrameCodec {
         if (positions && operation instanceof JsonObject object && object.get("pos") instanceof JsonNumber at) {
             int position = (int) at.value();
             if (object.get("text") instanceof JsonString text) {
-                cursor = EventWriter.writeOperation(out, OperationLog.INSERT, position, text.value().length(), cursor);
+                cursor = OperationHead.write(out, OperationHead.INSERT, position, text.value().length(), cursor);
                 JsonBytes.write(text, out);
                 return;
             }
             if (object.get("slots") instanceof JsonArray slots) {
-                cursor = EventWriter.writeOperation(out, OperationLog.INSERT, position, slots.size(), cursor);
+                cursor = OperationHead.write(out, OperationHead.INSERT, position, slots.size(), cursor);
                 JsonBytes.write(slots, out);
                 return;
             }
             if (object.get("len") instanceof JsonNumber length) {
-                cursor = EventWriter.writeOperation(out, OperationLog.DELETE, position, (int) length.value(), cursor);
+                cursor = OperationHead.write(out, OperationHead.DELETE, position, (int) length.value(), cursor);
                 return;
             }
         }
-        EventWriter.writeOperation(out, OperationLog.MARK, cursor, 1, cursor);
+        OperationHead.write(out, OperationHead.MARK, cursor, 1, cursor);
         JsonBytes.write(operation, out);
     }
 
@@ -130,7 +131,7 @@ final class ConnectionCodec implements FrameCodec {
             for (int i = 0; i < count; i++) {
                 operations.add(readOperation(in));
             }
-            runs.add(new EventRun(first, parents, 1, EventRun.measure(kind, first, operations), operations));
+            runs.add(new EventRun(first, parents, 1, EventCounts.measure(kind, first, operations), operations));
         }
         return new SyncFrame(type, head, runs);
     }
@@ -157,25 +158,25 @@ final class ConnectionCodec implements FrameCodec {
     private JsonValue readOperation(ByteSource in) throws ProtocolException {
         int head = in.next("an operation");
         int type = head >> 6;
-        int count = EventReader.readLength(head, in);
-        int position = cursor + EventReader.readMove(head, in);
-        if (type == OperationLog.MARK && count == 1 && position == cursor) {
+        int count = OperationHead.readLength(head, in);
+        int position = cursor + OperationHead.readMove(head, in);
+        if (type == OperationHead.MARK && count == 1 && position == cursor) {
             return readValue(in);
         }
-        if (!positions || type != OperationLog.INSERT && type != OperationLog.DELETE || position < 0
+        if (!positions || type != OperationHead.INSERT && type != OperationHead.DELETE || position < 0
                 || position > EventGraph.MAX_EVENTS) {
             throw new ProtocolException("invalid operation of kind " + type + " on " + count + " units at " + position
                     + " in a document of kind " + kind.label());
         }
-        if (type == OperationLog.DELETE) {
+        if (type == OperationHead.DELETE) {
             cursor = position;
             return JsonObject.builder().put("type", DELETE).put("pos", position).put("len", count).build();
         }
         cursor = position + count;
         JsonObject insertion = JsonObject.builder().put("type", INSERT).put("pos", position)
                 .put(kind == DocumentKind.TEXT ? "text" : "slots", readValue(in)).build();
-        if (kind.events(insertion) != count) {
-            throw new ProtocolException("an insertion of " + count + " units has " + kind.events(insertion));
+        if (EventCounts.events(kind, insertion) != count) {
+            throw new ProtocolException("an insertion of " + count + " units has " + EventCounts.events(kind, insertion));
         }
         return insertion;
     }

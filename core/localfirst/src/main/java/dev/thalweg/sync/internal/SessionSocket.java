@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal;
 
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -8,10 +8,6 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
 import dev.thalweg.platform.internal.UnansweredEdits;
-import dev.thalweg.sync.internal.Heartbeat;
-import dev.thalweg.sync.internal.HubConnection;
-import dev.thalweg.sync.internal.HubMessages;
-import dev.thalweg.sync.internal.SyncJson;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
-package dev.thalweg.eventgraph;
+package dev.thalweg.eventgraph.internal;
 
 /** Checks for UTF-16 surrogate pairs, which must not be split. */
-final class Surrogates {
+public final class Surrogates {
     private Surrogates() {}
 
-    static boolean areIn(String text) {
+    public static boolean areIn(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
                 return true;
@@ -13,7 +13,7 @@ final class Surrogates {
         return false;
     }
 
-    static boolean areIn(char[] text) {
+    public static boolean areIn(char[] text) {
         // Most texts have no unit that large, which this finds without a branch per unit.
         int all = 0;
         for (char c : text) {
@@ -31,7 +31,7 @@ final class Surrogates {
     }
 
     /** Returns the index of the first unpaired surrogate, or -1. */
-    static int findUnpaired(char[] text, int from, int end) {
+    public static int findUnpaired(char[] text, int from, int end) {
         for (int i = from; i < end; i++) {
             if (Character.isSurrogate(text[i])) {
                 if (Character.isLowSurrogate(text[i]) || i + 1 == end || !Character.isLowSurrogate(text[i + 1])) {
@@ -48,7 +48,7 @@ final class Surrogates {
      *
      * @throws IllegalArgumentException if it has an unpaired surrogate
      */
-    static void requirePaired(String text) {
+    public static void requirePaired(String text) {
         if (!arePaired(text)) {
             throw new IllegalArgumentException(
                     "unpaired surrogate at index " + findUnpaired(text.toCharArray(), 0, text.length()));
@@ -56,7 +56,7 @@ final class Surrogates {
     }
 
     /** Returns whether a text has no unpaired surrogate. */
-    static boolean arePaired(String text) {
+    public static boolean arePaired(String text) {
         return !areIn(text) || findUnpaired(text.toCharArray(), 0, text.length()) < 0;
     }
 }

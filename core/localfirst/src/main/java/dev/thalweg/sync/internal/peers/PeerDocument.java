@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal.peers;
 
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.json.JsonObject;

@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal.peers;
 
 import dev.thalweg.eventgraph.EventRun;
 import dev.thalweg.eventgraph.internal.SyncFrame;
@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.sync.internal.Frames;
+import dev.thalweg.sync.internal.MessageSize;
 import dev.thalweg.sync.internal.Replica;
 import dev.thalweg.sync.internal.VersionVectors;
 import java.util.ArrayDeque;

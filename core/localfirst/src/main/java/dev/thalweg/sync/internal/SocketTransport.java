@@ -1,7 +1,8 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal;
 
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventRun;
+import dev.thalweg.eventgraph.internal.ConnectionCodec;
 import dev.thalweg.eventgraph.internal.FrameCodec;
 import dev.thalweg.eventgraph.internal.SyncFrame;
 import dev.thalweg.json.JsonCasts;
@@ -10,8 +11,10 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.sync.internal.Frames;
-import dev.thalweg.sync.internal.SyncJson;
+import dev.thalweg.sync.PullReply;
+import dev.thalweg.sync.PushReply;
+import dev.thalweg.sync.SyncState;
+import dev.thalweg.sync.SyncTransport;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Sends requests as binary messages of a WebSocket while there is one whose service accepts them, and otherwise over
  * HTTP. Large requests always use HTTP, where the service reserves memory for them and they do not delay presence.
  */
-final class SocketTransport implements SyncTransport {
+public final class SocketTransport implements SyncTransport {
     /*
      * The size of all requests without a response, in characters. A character takes at most three bytes and an operation
      * more than eight characters, so a request is within the limits of Frames.
@@ -43,7 +46,7 @@ final class SocketTransport implements SyncTransport {
     private int heartbeats;
 
     /** Receives the messages that are not responses. */
-    interface Receiver {
+    public interface Receiver {
         /** Others have sent events. */
         void events(List<EventRun> runs);
 
@@ -68,14 +71,14 @@ final class SocketTransport implements SyncTransport {
         }
     }
 
-    SocketTransport(SyncTransport http, DocumentKind kind) {
+    public SocketTransport(SyncTransport http, DocumentKind kind) {
         this.http = http;
         this.kind = kind;
-        codec = kind.frameCodec();
+        codec = new ConnectionCodec(kind);
     }
 
     /** Returns whether a pull is small enough for a WebSocket. */
-    static boolean fits(JsonObject pull) {
+    public static boolean fits(JsonObject pull) {
         return MessageSize.size(pull) <= MAX_SIZE;
     }
 
@@ -85,10 +88,10 @@ final class SocketTransport implements SyncTransport {
      * @param mayWrite whether the service accepts pushes on it
      * @param pull the request in the join message, if any; the next equal pull receives its response
      */
-    void attach(Consumer<byte[]> sender, boolean mayWrite, @Nullable JsonObject pull) {
+    public void attach(Consumer<byte[]> sender, boolean mayWrite, @Nullable JsonObject pull) {
         socket = sender;
         writes = mayWrite;
-        codec = kind.frameCodec();
+        codec = new ConnectionCodec(kind);
         if (pull != null) {
             Request request = new Request(Frames.of(Frames.PULL, pull), 0);
             request.unclaimed = true;
@@ -97,7 +100,7 @@ final class SocketTransport implements SyncTransport {
     }
 
     /** Stops using the WebSocket. Returns whether there were requests on it; their outcomes are never called. */
-    boolean detach() {
+    public boolean detach() {
         boolean pending = !requests.isEmpty() && !requests.getLast().unclaimed;
         socket = null;
         requests.clear();
@@ -107,18 +110,18 @@ final class SocketTransport implements SyncTransport {
     }
 
     /** Returns whether the last request on the WebSocket is a push. */
-    boolean awaitsPush() {
+    public boolean awaitsPush() {
         return !requests.isEmpty() && requests.getLast().frame.type() == Frames.EVENTS;
     }
 
     /** Counts a heartbeat. Returns false if the service has not responded to a request for too long. */
-    boolean heartbeat() {
+    public boolean heartbeat() {
         heartbeats = requests.isEmpty() ? 0 : heartbeats + 1;
         return heartbeats <= MAX_HEARTBEATS;
     }
 
     /** Returns whether a push of some events would use the WebSocket now. */
-    boolean carries(List<EventRun> events) {
+    public boolean carries(List<EventRun> events) {
         return socket != null && writes && requests.size() < MAX_REQUESTS
                 && size + MessageSize.size(events) <= MAX_SIZE;
     }
@@ -177,7 +180,7 @@ final class SocketTransport implements SyncTransport {
      *
      * @throws ProtocolException if it is invalid; the connection must be closed then
      */
-    void received(byte[] bytes, Receiver receiver) throws ProtocolException {
+    public void received(byte[] bytes, Receiver receiver) throws ProtocolException {
         SyncFrame frame = codec.read(bytes, Integer.MAX_VALUE);
         switch (frame.type()) {
             case Frames.EVENTS -> receiver.events(frame.runs());
@@ -188,7 +191,7 @@ final class SocketTransport implements SyncTransport {
             case Frames.STORED -> stored(frame);
             case Frames.FAILED -> failed(Frames.failure(frame), receiver);
             case Frames.RESET -> {
-                codec = kind.frameCodec();
+                codec = new ConnectionCodec(kind);
                 send(frame);
                 List<Request> again = List.copyOf(requests);
                 requests.clear();

@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal;
 
 import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.eventgraph.EventRun;
@@ -6,12 +6,11 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.sync.internal.VersionVectors;
 import java.util.List;
 import java.util.function.IntFunction;
 
 /** Limits the size of messages with events, because the number of events says little about it. */
-final class MessageSize {
+public final class MessageSize {
     /** The approximate size of a small value, and the overhead of any value, in characters. */
     private static final int SMALL = 8;
 
@@ -27,7 +26,7 @@ final class MessageSize {
      * @param limit the largest number of events, at least 1
      * @param characters the approximate maximum size as JSON
      */
-    static List<EventRun> take(IntFunction<List<EventRun>> events, int limit, double characters) {
+    public static List<EventRun> take(IntFunction<List<EventRun>> events, int limit, double characters) {
         List<EventRun> taken = events.apply(limit);
         int count = VersionVectors.count(taken);
         double size = size(taken);
@@ -40,7 +39,7 @@ final class MessageSize {
     }
 
     /** Returns the approximate size of events as JSON in characters. */
-    static double size(List<EventRun> events) {
+    public static double size(List<EventRun> events) {
         double size = 0;
         for (EventRun run : events) {
             size += RUN + run.first().agent().length();
@@ -55,7 +54,7 @@ final class MessageSize {
     }
 
     /** Returns the approximate size of a value in characters. */
-    static double size(JsonValue value) {
+    public static double size(JsonValue value) {
         double size = SMALL;
         if (value instanceof JsonString text) {
             size += text.value().length();

@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal.peers;
 
 import dev.thalweg.byzantine.EquivocationProof;
 import dev.thalweg.byzantine.SignedEntry;
@@ -12,6 +12,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.sync.internal.MessageSize;
 import dev.thalweg.sync.internal.SignedRuns;
 import dev.thalweg.sync.internal.VerifiedReplica;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal.peers;
 
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;

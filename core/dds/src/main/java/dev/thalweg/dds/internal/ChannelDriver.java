@@ -1,21 +1,6 @@
-package dev.thalweg.dds;
+package dev.thalweg.dds.internal;
 
-import dev.thalweg.dds.internal.ChannelHost;
-import dev.thalweg.dds.internal.ChannelOperation;
-import dev.thalweg.dds.internal.CurrentEdit;
-import dev.thalweg.dds.internal.DeletingKernel;
-import dev.thalweg.dds.internal.EarlierView;
-import dev.thalweg.dds.internal.Effects;
-import dev.thalweg.dds.internal.Kernel;
-import dev.thalweg.dds.internal.OperationContext;
-import dev.thalweg.dds.internal.OperationObserver;
-import dev.thalweg.dds.internal.PlacingKernel;
-import dev.thalweg.dds.internal.PositionalKernel;
-import dev.thalweg.dds.internal.RemovingKernel;
-import dev.thalweg.dds.internal.Restores;
-import dev.thalweg.dds.internal.RetainingKernel;
-import dev.thalweg.dds.internal.UndoKernel;
-import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.dds.SharedObject;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -24,17 +9,20 @@ import dev.thalweg.storage.SummaryNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a container and features such as undo need of a DDS, see {@link SharedObject#driver}. Applications do not call
- * these methods.
- *
- * @param <O> the operations
- */
-public final class ChannelDriver<O extends ChannelOperation> {
-    private final SharedObject<O, ?> channel;
+/** What a container and features such as undo need of a DDS, and applications must not call. */
+public final class ChannelDriver {
+    private final SharedObject<?, ?> handle;
+    /* The same object, with the type that has the package-private methods. */
+    private final AbstractChannel<?, ?> channel;
 
-    ChannelDriver(SharedObject<O, ?> channel) {
-        this.channel = channel;
+    private ChannelDriver(SharedObject<?, ?> object) {
+        handle = object;
+        channel = object;
+    }
+
+    /** Returns a driver for a DDS. It has no state of its own. */
+    public static ChannelDriver of(SharedObject<?, ?> object) {
+        return new ChannelDriver(object);
     }
 
     /**
@@ -42,8 +30,9 @@ public final class ChannelDriver<O extends ChannelOperation> {
      *
      * @throws IllegalStateException if the channel already has an observer
      */
-    public Subscription observe(OperationObserver<? super O> observer) {
-        return channel.observe(observer);
+    public static <O extends ChannelOperation> Subscription observe(AbstractChannel<O, ?> object,
+            OperationObserver<? super O> observer) {
+        return object.observe(observer);
     }
 
     /** Runs a task after the current message if the channel accepts edits then. For observers. */
@@ -90,17 +79,17 @@ public final class ChannelDriver<O extends ChannelOperation> {
 
     /** Called when the container connects or disconnects. */
     public void connectionChanged(boolean connected, @Nullable String clientId) {
-        channel.connectionChanged(connected, clientId);
+        handle.connectionChanged(connected, clientId);
     }
 
     /** Called when a client has left the quorum, which no longer contains it. */
     public void memberLeft(String clientId, int sequenceNumber) {
-        channel.memberLeft(clientId, sequenceNumber);
+        handle.memberLeft(clientId, sequenceNumber);
     }
 
     /** Called before the summary of a detached channel is uploaded. */
     public void attaching() {
-        channel.attaching();
+        handle.attaching();
     }
 
     /**
@@ -118,17 +107,17 @@ public final class ChannelDriver<O extends ChannelOperation> {
     }
 
     /** Returns what messages call a DDS: the quoted key of an initial object, otherwise its id. */
-    public static String name(SharedObject<?, ?> object) {
+    public static String name(AbstractChannel<?, ?> object) {
         return object.nameInMessages();
     }
 
     /** Returns what connects a DDS to its document, or null if it belongs to none. */
-    public static @Nullable ChannelHost host(SharedObject<?, ?> object) {
+    public static @Nullable ChannelHost host(AbstractChannel<?, ?> object) {
         return object.hostIfAny();
     }
 
     /** Returns why a DDS cannot be summarized now, or null if it can; see {@link Kernel#prepareSummary}. */
-    public static @Nullable String prepareSummary(SharedObject<?, ?> object, int minimumSequenceNumber) {
+    public static @Nullable String prepareSummary(AbstractChannel<?, ?> object, int minimumSequenceNumber) {
         return object.kernel().prepareSummary(minimumSequenceNumber);
     }
 
@@ -136,20 +125,20 @@ public final class ChannelDriver<O extends ChannelOperation> {
      * Sets all sequence numbers in the state of a DDS to 0, so that its summary can be the initial content of another
      * document, whose sequence numbers begin again.
      */
-    public static void restart(SharedObject<?, ?> object) {
+    public static void restart(AbstractChannel<?, ?> object) {
         object.kernel().restart();
     }
 
-    /** Begins to withdraw some of the newest pending operations of a DDS, which are given oldest first. Internal. */
-    public static Withdrawal<?, ?> withdraw(SharedObject<?, ?> object, List<ChannelOperation> pending) {
+    /** Begins to withdraw some of the newest pending operations of a DDS, which are given oldest first. */
+    public static Withdrawal<?, ?> withdraw(AbstractChannel<?, ?> object, List<ChannelOperation> pending) {
         return object.startWithdrawal(pending, false);
     }
 
     /**
      * Returns a withdrawal of the oldest pending operations of a DDS, which must remove them all, or null if later ones can
-     * depend on them. Nothing has changed until it is finished. Internal.
+     * depend on them. Nothing has changed until it is finished.
      */
-    public static @Nullable Withdrawal<?, ?> withdrawOldest(SharedObject<?, ?> object, List<ChannelOperation> oldest) {
+    public static @Nullable Withdrawal<?, ?> withdrawOldest(AbstractChannel<?, ?> object, List<ChannelOperation> oldest) {
         for (ChannelOperation operation : oldest) {
             if (!object.canWithdrawAlone(operation)) {
                 return null;
@@ -159,92 +148,92 @@ public final class ChannelDriver<O extends ChannelOperation> {
     }
 
     /** Tells the observer of a data structure that an operation of which its listeners have learned was not submitted. */
-    public static void dropped(SharedObject<?, ?> object, ChannelOperation operation) {
+    public static void dropped(AbstractChannel<?, ?> object, ChannelOperation operation) {
         object.dropped(operation);
     }
 
-    /** Returns the restores that have changed a DDS. Internal. */
-    public static Restores restores(SharedObject<?, ?> object) {
+    /** Returns the restores that have changed a DDS. */
+    public static Restores restores(AbstractChannel<?, ?> object) {
         return object.restores();
     }
 
-    /** Returns what has the context of a DDS's edits. Internal. */
-    public static CurrentEdit currentEdit(SharedObject<?, ?> object) {
+    /** Returns what has the context of a DDS's edits. */
+    public static CurrentEdit currentEdit(AbstractChannel<?, ?> object) {
         return object.currentEdit();
     }
 
-    /** Calls {@link UndoKernel#reconcile}, and notifies listeners after the current message. Internal. */
-    public static UndoKernel.Reconciled<?> reconcile(SharedObject<?, ?> object) {
+    /** Calls {@link UndoKernel#reconcile}, and notifies listeners after the current message. */
+    public static UndoKernel.Reconciled<?> reconcile(AbstractChannel<?, ?> object) {
         return object.reconcilePending();
     }
 
-    /** Returns the kernel of a DDS that adapts its pending edits to undos and restores, otherwise null. Internal. */
-    public static @Nullable UndoKernel<?> undoKernel(SharedObject<?, ?> object) {
+    /** Returns the kernel of a DDS that adapts its pending edits to undos and restores, otherwise null. */
+    public static @Nullable UndoKernel<?> undoKernel(AbstractChannel<?, ?> object) {
         return object.kernel() instanceof UndoKernel<?> kernel ? kernel : null;
     }
 
-    /** Returns the kernel of a DDS whose operations contain positions, otherwise null. Internal. */
-    public static @Nullable PositionalKernel positional(@Nullable SharedObject<?, ?> object) {
+    /** Returns the kernel of a DDS whose operations contain positions, otherwise null. */
+    public static @Nullable PositionalKernel positional(@Nullable AbstractChannel<?, ?> object) {
         return object != null && object.kernel() instanceof PositionalKernel kernel ? kernel : null;
     }
 
-    /** Returns the kernel of a DDS that retains removed entries, or else null. Internal. */
-    public static @Nullable RetainingKernel retaining(@Nullable SharedObject<?, ?> object) {
+    /** Returns the kernel of a DDS that retains removed entries, or else null. */
+    public static @Nullable RetainingKernel retaining(@Nullable AbstractChannel<?, ?> object) {
         return object != null && object.kernel() instanceof RetainingKernel kernel ? kernel : null;
     }
 
-    /** Returns the means to find a DDS's pending operations in deleted places, or null if it has no places. Internal. */
-    public static @Nullable DeletingKernel deleting(@Nullable SharedObject<?, ?> object) {
+    /** Returns the means to find a DDS's pending operations in deleted places, or null if it has no places. */
+    public static @Nullable DeletingKernel deleting(@Nullable AbstractChannel<?, ?> object) {
         Kernel<?, ?> kernel = object == null ? null : object.kernel();
         return kernel instanceof DeletingKernel.Source source ? source.deletions()
                 : kernel instanceof DeletingKernel deleting ? deleting : null;
     }
 
-    /** Returns the kernel of a DDS whose operations can destroy the edits of others, otherwise null. Internal. */
-    public static @Nullable RemovingKernel removing(@Nullable SharedObject<?, ?> object) {
+    /** Returns the kernel of a DDS whose operations can destroy the edits of others, otherwise null. */
+    public static @Nullable RemovingKernel removing(@Nullable AbstractChannel<?, ?> object) {
         return object != null && object.kernel() instanceof RemovingKernel kernel ? kernel : null;
     }
 
-    /** Returns the kernel of a DDS that describes its operations itself, otherwise null. Internal. */
-    public static @Nullable PlacingKernel placing(@Nullable SharedObject<?, ?> object) {
+    /** Returns the kernel of a DDS that describes its operations itself, otherwise null. */
+    public static @Nullable PlacingKernel placing(@Nullable AbstractChannel<?, ?> object) {
         return object != null && object.kernel() instanceof PlacingKernel kernel ? kernel : null;
     }
 
-    /** Decodes an operation of a DDS. Internal. */
-    public static ChannelOperation read(SharedObject<?, ?> object, JsonValue contents) throws ProtocolException {
+    /** Decodes an operation of a DDS. */
+    public static ChannelOperation read(AbstractChannel<?, ?> object, JsonValue contents) throws ProtocolException {
         return object.kernel().read(contents);
     }
 
-    /** Returns a task that makes an encoded write of a key or a cell again, or null for any other operation. Internal. */
-    public static @Nullable Runnable again(SharedObject<?, ?> object, JsonValue contents) throws ProtocolException {
+    /** Returns a task that makes an encoded write of a key or a cell again, or null for any other operation. */
+    public static @Nullable Runnable again(AbstractChannel<?, ?> object, JsonValue contents) throws ProtocolException {
         return object.again(contents);
     }
 
-    /** See {@link dev.thalweg.dds.internal.WithdrawalObserver#repairs}. Internal. */
-    public static boolean isRepaired(@Nullable SharedObject<?, ?> object, ChannelOperation operation) {
+    /** See {@link WithdrawalObserver#repairs}. */
+    public static boolean isRepaired(@Nullable AbstractChannel<?, ?> object, ChannelOperation operation) {
         return object != null && object.isRepaired(operation);
     }
 
-    /** Sets what learns the effects of the operation that a DDS processes next, which is another client's. Internal. */
-    public static void receiving(SharedObject<?, ?> object, @Nullable Effects effects) {
+    /** Sets what learns the effects of the operation that a DDS processes next, which is another client's. */
+    public static void receiving(AbstractChannel<?, ?> object, @Nullable Effects effects) {
         object.received = effects;
     }
 
-    /** Returns the {@link dev.thalweg.dds.internal.Marks} that the edits of a DDS get now. Internal. */
-    public static JsonObject marks(SharedObject<?, ?> object) {
+    /** Returns the {@link Marks} that the edits of a DDS get now. */
+    public static JsonObject marks(AbstractChannel<?, ?> object) {
         return object.marks;
     }
 
-    /** Sets them for the following edits, except those of its listeners, and returns the previous ones. Internal. */
-    public static JsonObject mark(SharedObject<?, ?> object, JsonObject marks) {
+    /** Sets them for the following edits, except those of its listeners, and returns the previous ones. */
+    public static JsonObject mark(AbstractChannel<?, ?> object, JsonObject marks) {
         JsonObject previous = object.marks;
         object.marks = marks;
         return previous;
     }
 
-    /** Returns what a DDS shows before a message, or null if it cannot tell. Internal. */
+    /** Returns what a DDS shows before a message, or null if it cannot tell. */
     public static @Nullable EarlierView earlierView(@Nullable SharedObject<?, ?> object, int sequenceNumber) {
-        return object != null && object.kernel() instanceof EarlierView.Source source
+        return object != null && of(object).channel.kernel() instanceof EarlierView.Source source
                 ? source.earlierView(object, sequenceNumber) : null;
     }
 
@@ -255,7 +244,7 @@ public final class ChannelDriver<O extends ChannelOperation> {
      * @return false if the operation cannot be restored
      * @throws ProtocolException if the operation is invalid
      */
-    public static boolean restore(SharedObject<?, ?> object, JsonValue contents) throws ProtocolException {
+    public static boolean restore(AbstractChannel<?, ?> object, JsonValue contents) throws ProtocolException {
         return object.submitStored(contents);
     }
 }

@@ -1,5 +1,6 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal.peers;
 
+import dev.thalweg.eventgraph.internal.ConnectionCodec;
 import dev.thalweg.eventgraph.internal.FrameCodec;
 import dev.thalweg.eventgraph.internal.SyncFrame;
 import dev.thalweg.json.JsonCasts;
@@ -14,12 +15,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One connection to another peer. Encodes messages, splits them into parts, and closes if the other peer's are invalid. */
-final class PeerConnection implements PeerChannel.Listener {
+public final class PeerConnection implements PeerChannel.Listener {
     /* The types of messages besides those of Frames. */
     static final int HELLO = 32;
-    static final int HAVE = 33;
-    static final int ANSWER = 34;
-    static final int NOTICE = 35;
+    public static final int HAVE = 33;
+    public static final int ANSWER = 34;
+    public static final int NOTICE = 35;
 
     static final int VERSION = 1;
     static final int MAX_MESSAGE = 32 * 1024 * 1024;
@@ -67,7 +68,7 @@ final class PeerConnection implements PeerChannel.Listener {
         this.owner = owner;
         created = now;
         kind = replica.storedKind();
-        codec = replica.kind().frameCodec();
+        codec = new ConnectionCodec(replica.kind());
         usable = !direct;
     }
 

@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal;
 
 import dev.thalweg.bytes.internal.Percent;
 import dev.thalweg.driver.internal.Tokens;
@@ -12,8 +12,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.internal.RetryPolicy;
-import dev.thalweg.sync.internal.HubMessages;
-import dev.thalweg.sync.internal.SessionTokens;
+import dev.thalweg.sync.SyncSession;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a session connected to the WebSocket of a service. Obtains and renews tokens, reconnects with backoff, and
  * decides which close codes end the session.
  */
-final class SessionConnection {
+public final class SessionConnection {
     /* Tells a service without heartbeats that silence after its ping means that this client is gone. */
     private static final String ANSWERS_PINGS = "&pings=1";
     /* The close code for a document of another kind than expected: 1003 of RFC 6455. */
@@ -50,7 +49,7 @@ final class SessionConnection {
     private boolean binary = true;
 
     /** What a connection needs from its session. */
-    interface Session {
+    public interface Session {
         /** Returns whether an exchange has succeeded. From then on, only permanent errors close the session. */
         boolean hasOpened();
 
@@ -94,7 +93,7 @@ final class SessionConnection {
      * @param base the URL of the server, without a slash at the end
      * @param secret with which a peer joins the relay; null to join the document
      */
-    SessionConnection(Platform platform, String base, String peer, DocumentKind kind, @Nullable String secret,
+    public SessionConnection(Platform platform, String base, String peer, DocumentKind kind, @Nullable String secret,
             SessionTokens tokens, SocketTransport transport, Session session) {
         this.platform = platform;
         this.tokens = tokens;
@@ -108,25 +107,25 @@ final class SessionConnection {
     }
 
     /** Returns whether the server has accepted the current connection. */
-    boolean isJoined() {
+    public boolean isJoined() {
         return socket != null && socket.isJoined();
     }
 
     /** Sends a message if there is a connection. */
-    void send(JsonObject message) {
+    public void send(JsonObject message) {
         if (socket != null && socket.isJoined()) {
             socket.send(message);
         }
     }
 
-    void start() {
+    public void start() {
         // The new token may permit more.
         forbidden = 0;
         connect();
     }
 
     /** Closes the connection, and returns whether requests were lost with it. */
-    boolean disconnect() {
+    public boolean disconnect() {
         connections++;
         reconnects.cancel();
         session.disconnected();
@@ -185,7 +184,7 @@ final class SessionConnection {
     }
 
     /** Closes the connection and schedules a new one. */
-    void reconnect(Failure failure) {
+    public void reconnect(Failure failure) {
         boolean interrupted = disconnect();
         if (platform.timers().now() - joinedAt > RetryTimer.LONGEST_DELAY) {
             // A connection that fails immediately after joining does not reset the backoff.

@@ -1,11 +1,11 @@
-package dev.thalweg.eventgraph;
+package dev.thalweg.eventgraph.internal;
 
 import dev.thalweg.bytes.internal.Ascii;
 import java.util.Arrays;
 import java.util.zip.CRC32;
 
 /** A growing byte array with writers for the number formats of event files. */
-final class ByteSink {
+public final class ByteSink {
     /* Shorter ranges are copied byte by byte, see Chars.copy. */
     private static final int SMALL_COPY = 32;
 
@@ -13,31 +13,31 @@ final class ByteSink {
     private int size;
     private final CRC32 crc = new CRC32();
 
-    ByteSink(int capacity) {
+    public ByteSink(int capacity) {
         bytes = new byte[capacity];
     }
 
-    int size() {
+    public int size() {
         return size;
     }
 
     /** Returns the backing array, which is longer than the content and is replaced when it grows. */
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
     /** Removes everything. */
-    void clear() {
+    public void clear() {
         size = 0;
     }
 
     /** Removes all but the first {@code count} bytes. */
-    void truncate(int count) {
+    public void truncate(int count) {
         size = count;
     }
 
     /** Reserves capacity for more bytes. */
-    void reserve(int more) {
+    public void reserve(int more) {
         if (size + more > bytes.length) {
             byte[] longer = new byte[Math.max(size + more, 2 * bytes.length)];
             System.arraycopy(bytes, 0, longer, 0, size);
@@ -45,13 +45,13 @@ final class ByteSink {
         }
     }
 
-    void add(int value) {
+    public void add(int value) {
         reserve(1);
         bytes[size++] = (byte) value;
     }
 
     /** Writes a number that is at least 0 in groups of seven bits, lowest first (LEB128). */
-    void number(int value) {
+    public void number(int value) {
         reserve(5);
         int left = value;
         while (left > 0x7F) {
@@ -62,19 +62,19 @@ final class ByteSink {
     }
 
     /** Writes a number that may be negative, mapped to 0, -1, 1, -2, … (zigzag). */
-    void signed(int value) {
+    public void signed(int value) {
         number(value << 1 ^ value >> 31);
     }
 
     /** Writes four bytes, little-endian. */
-    void word(int value) {
+    public void word(int value) {
         reserve(4);
         for (int shift = 0; shift < 32; shift += 8) {
             bytes[size++] = (byte) (value >> shift);
         }
     }
 
-    void addAll(byte[] more, int from, int count) {
+    public void addAll(byte[] more, int from, int count) {
         reserve(count);
         if (count > SMALL_COPY) {
             System.arraycopy(more, from, bytes, size, count);
@@ -91,7 +91,7 @@ final class ByteSink {
      *
      * @return false if it is not; then nothing was written
      */
-    boolean addAscii(String text) {
+    public boolean addAscii(String text) {
         reserve(text.length());
         if (!Ascii.encode(text, bytes, size)) {
             return false;
@@ -100,18 +100,18 @@ final class ByteSink {
         return true;
     }
 
-    void addAll(ByteSink other) {
+    public void addAll(ByteSink other) {
         addAll(other.bytes, 0, other.size);
     }
 
     /** Writes the CRC-32 of everything from {@code from} on, little-endian. */
-    void checksum(int from) {
+    public void checksum(int from) {
         crc.reset();
         crc.update(bytes, from, size - from);
         word((int) crc.getValue());
     }
 
-    byte[] toArray() {
+    public byte[] toArray() {
         return Arrays.copyOf(bytes, size);
     }
 }

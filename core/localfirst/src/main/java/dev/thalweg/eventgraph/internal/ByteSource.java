@@ -1,39 +1,39 @@
-package dev.thalweg.eventgraph;
+package dev.thalweg.eventgraph.internal;
 
 import dev.thalweg.json.ProtocolException;
 import java.util.zip.CRC32;
 
 /** Reads bytes of a range. A read beyond its end throws a {@link ProtocolException} that names what was expected. */
-final class ByteSource {
+public final class ByteSource {
     private final byte[] bytes;
     private int at;
     private int end;
 
-    ByteSource(byte[] bytes) {
+    public ByteSource(byte[] bytes) {
         this.bytes = bytes;
         end = bytes.length;
     }
 
-    int at() {
+    public int at() {
         return at;
     }
 
-    int left() {
+    public int left() {
         return end - at;
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
-    int next(String what) throws ProtocolException {
+    public int next(String what) throws ProtocolException {
         if (at == end) {
             throw new ProtocolException("data ends at byte " + at + ", expected " + what);
         }
         return bytes[at++] & 0xFF;
     }
 
-    int number(String what, int max) throws ProtocolException {
+    public int number(String what, int max) throws ProtocolException {
         int value = 0;
         int shift = 0;
         while (true) {
@@ -53,13 +53,13 @@ final class ByteSource {
         return value;
     }
 
-    int signed(String what) throws ProtocolException {
+    public int signed(String what) throws ProtocolException {
         int value = number(what, Integer.MAX_VALUE);
         return value >>> 1 ^ -(value & 1);
     }
 
     /** Reads four bytes, little-endian. */
-    int word(String what) throws ProtocolException {
+    public int word(String what) throws ProtocolException {
         int value = 0;
         for (int shift = 0; shift < 32; shift += 8) {
             value |= next(what) << shift;
@@ -72,7 +72,7 @@ final class ByteSource {
      *
      * @return the index of the first one
      */
-    int skip(int count, String what) throws ProtocolException {
+    public int skip(int count, String what) throws ProtocolException {
         if (count > end - at) {
             throw new ProtocolException(what + " needs " + count + " bytes, but only " + (end - at) + " are left");
         }
@@ -82,14 +82,14 @@ final class ByteSource {
     }
 
     /** Throws if bytes are left. */
-    void requireEnd(String what) throws ProtocolException {
+    public void requireEnd(String what) throws ProtocolException {
         if (at < end) {
             throw new ProtocolException(what + " is followed by " + (end - at) + " unexpected bytes");
         }
     }
 
     /** Reads a CRC-32 and compares it with that of the bytes from {@code from} to here. */
-    void checksum(int from, String what) throws ProtocolException {
+    public void checksum(int from, String what) throws ProtocolException {
         CRC32 crc = new CRC32();
         crc.update(bytes, from, at - from);
         if (word("a checksum") != (int) crc.getValue()) {
@@ -98,7 +98,7 @@ final class ByteSource {
     }
 
     /** Returns a source for {@code count} bytes of the same array. */
-    ByteSource part(int from, int count) {
+    public ByteSource part(int from, int count) {
         ByteSource part = new ByteSource(bytes);
         part.at = from;
         part.end = from + count;

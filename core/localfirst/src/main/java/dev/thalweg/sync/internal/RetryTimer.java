@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal;
 
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Platform;
@@ -9,22 +9,22 @@ import dev.thalweg.platform.internal.RetryWait;
 import org.jspecify.annotations.Nullable;
 
 /** Schedules the retries of one task with exponential backoff. */
-final class RetryTimer {
+public final class RetryTimer {
     /** The longest delay of the backoff in milliseconds. */
-    static final double LONGEST_DELAY = 8_000;
+    public static final double LONGEST_DELAY = 8_000;
     private static final double FIRST_DELAY = 250;
 
     private final Timers timers;
     private final Backoff backoff;
     private @Nullable Subscription pending;
 
-    RetryTimer(Platform platform) {
+    public RetryTimer(Platform platform) {
         timers = platform.timers();
         backoff = new Backoff(FIRST_DELAY, LONGEST_DELAY, platform.ids());
     }
 
     /** Schedules a retry in place of a pending one, after the delay that the failure requests or a longer one. */
-    void schedule(Failure failure, Runnable task) {
+    public void schedule(Failure failure, Runnable task) {
         cancel();
         pending = new RetryWait(timers, backoff.next(), failure, backoff, () -> {
             pending = null;
@@ -32,11 +32,11 @@ final class RetryTimer {
         });
     }
 
-    boolean isPending() {
+    public boolean isPending() {
         return pending != null;
     }
 
-    void cancel() {
+    public void cancel() {
         Subscription scheduled = pending;
         pending = null;
         if (scheduled != null) {
@@ -45,7 +45,7 @@ final class RetryTimer {
     }
 
     /** Resets the backoff after a success. */
-    void reset() {
+    public void reset() {
         backoff.reset();
     }
 }

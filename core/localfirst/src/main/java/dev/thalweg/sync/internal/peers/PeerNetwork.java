@@ -1,4 +1,4 @@
-package dev.thalweg.sync;
+package dev.thalweg.sync.internal.peers;
 
 import dev.thalweg.bytes.Base64;
 import dev.thalweg.eventgraph.internal.SyncFrame;
@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  *
  * Nothing is closed while the relay is unavailable, because nothing could be opened instead.
  */
-final class PeerNetwork implements PeerConnection.Owner {
+public final class PeerNetwork implements PeerConnection.Owner {
     /* Times in milliseconds. Without a usable connection for this long, a caller uses the relay. */
     private static final double RELAY_AFTER = 2_000;
     private static final double CALL_BACK_AFTER = 6_000;
@@ -40,7 +40,7 @@ final class PeerNetwork implements PeerConnection.Owner {
     /* How long the list of peers must be unchanged before connections that the topology does not need are closed. */
     private static final double STABLE_AFTER = 5_000;
     /* How long a peer stays connected that the relay does not list. Its token may have expired or been revoked. */
-    static final double UNLISTED_LIMIT = 30_000;
+    public static final double UNLISTED_LIMIT = 30_000;
 
     private final String self;
     private final PeerLink.Settings settings;

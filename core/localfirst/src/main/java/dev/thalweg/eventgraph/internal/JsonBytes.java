@@ -1,7 +1,8 @@
-package dev.thalweg.eventgraph;
+package dev.thalweg.eventgraph.internal;
 
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.eventgraph.internal.Nesting;
+import dev.thalweg.eventgraph.EventGraph;
+import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonCasts;
@@ -15,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A binary format for JSON values. It takes about a third of the text's size and is faster to write and read. */
-final class JsonBytes {
+public final class JsonBytes {
     /*
      * A value starts with a number. Its lowest three bits are the type; the rest is a small number or the length of the
      * text, array or object.
@@ -28,7 +29,7 @@ final class JsonBytes {
     private static final int ARRAY = 4;
     private static final int OBJECT = 5;
     /** Not a value: available to callers that mix values with data of their own. */
-    static final int OTHER = 6;
+    public static final int OTHER = 6;
 
     /** Constants. INT and DOUBLE are followed by four or eight bytes, little-endian. */
     private static final int NULL = 0;
@@ -45,7 +46,7 @@ final class JsonBytes {
 
     private JsonBytes() {}
 
-    static void write(JsonValue value, ByteSink out) {
+    public static void write(JsonValue value, ByteSink out) {
         switch (value) {
             case JsonNull nothing -> head(CONSTANT, NULL, out);
             case JsonBoolean truth -> head(CONSTANT, truth.value() ? TRUE : FALSE, out);
@@ -67,7 +68,7 @@ final class JsonBytes {
         }
     }
 
-    static void head(int kind, int rest, ByteSink out) {
+    public static void head(int kind, int rest, ByteSink out) {
         out.number(rest << 3 | kind);
     }
 
@@ -88,7 +89,7 @@ final class JsonBytes {
         }
     }
 
-    static void write(String text, ByteSink out) {
+    public static void write(String text, ByteSink out) {
         int length = text.length();
         int before = out.size();
         head(TEXT, length, out);
@@ -109,12 +110,12 @@ final class JsonBytes {
         }
     }
 
-    static void write(EventId id, ByteSink out) {
+    public static void write(EventId id, ByteSink out) {
         write(id.agent(), out);
         out.number(id.sequence());
     }
 
-    static EventId readId(ByteSource in) throws ProtocolException {
+    public static EventId readId(ByteSource in) throws ProtocolException {
         String agent = readText(in);
         if (agent.isEmpty()) {
             throw new ProtocolException("empty agent before byte " + in.at());
@@ -122,25 +123,25 @@ final class JsonBytes {
         return new EventId(agent, in.number("a sequence number", EventGraph.MAX_EVENTS));
     }
 
-    static JsonValue read(ByteSource in) throws ProtocolException {
+    public static JsonValue read(ByteSource in) throws ProtocolException {
         return read(readHead(in), in);
     }
 
     /** Reads the first number of a value; the lowest three bits are {@link #OTHER} if it is not a value. */
-    static int readHead(ByteSource in) throws ProtocolException {
+    public static int readHead(ByteSource in) throws ProtocolException {
         return in.number("a value", Integer.MAX_VALUE);
     }
 
-    static JsonValue read(int head, ByteSource in) throws ProtocolException {
+    public static JsonValue read(int head, ByteSource in) throws ProtocolException {
         return read(head, in, Nesting.MAX);
     }
 
     /** Reads an object whose values may each be nested to the limit for a single value. */
-    static JsonObject readColumns(ByteSource in) throws ProtocolException {
+    public static JsonObject readColumns(ByteSource in) throws ProtocolException {
         return JsonCasts.object(read(readHead(in), in, Nesting.MAX + 1), "values");
     }
 
-    static JsonValue read(int head, ByteSource in, int depth) throws ProtocolException {
+    public static JsonValue read(int head, ByteSource in, int depth) throws ProtocolException {
         int rest = head >> 3;
         return switch (head & 7) {
             case CONSTANT -> constant(rest, in);
@@ -196,7 +197,7 @@ final class JsonBytes {
     }
 
     /** Reads a text written by {@link #write(String, ByteSink)}. */
-    static String readText(ByteSource in) throws ProtocolException {
+    public static String readText(ByteSource in) throws ProtocolException {
         return text(in.number("a text", Integer.MAX_VALUE), in);
     }
 
