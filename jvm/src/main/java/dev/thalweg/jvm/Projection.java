@@ -2,7 +2,7 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.dds.Handle;
 import dev.thalweg.jvm.internal.EditFollower;
-import dev.thalweg.jvm.internal.client.DocumentOpener;
+import dev.thalweg.jvm.internal.projection.EditProjections;
 import dev.thalweg.jvm.internal.projection.Feed;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.schema.DocumentType;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the data types in its documents
  */
-public final class Projection<T> {
+public final class Projection<T> extends EditProjections.Owner {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
@@ -155,10 +155,9 @@ public final class Projection<T> {
                 null, List.of());
     }
 
-    /** Returns a projection that passes on each edit instead of states. Not API. */
-    public static Projection<?> ofEdits(String name, Predicate<String> documents, EditFollower follower) {
-        return new Projection<>(Feed.checkedName("projection", name), DocumentOpener.ROOT, documents, state -> {},
-                PAUSE, TIME_LIMIT, follower, List.of());
+    @Override
+    protected Projection<T> following(EditFollower other) {
+        return new Projection<>(name, type, documents, handler, pause, timeLimit, other, observers);
     }
 
     /**

@@ -11,21 +11,16 @@ import java.util.function.UnaryOperator;
  * The tables of a local-first document, see {@link ThalwegClient#openTables(String)}. They merge like a
  * {@link dev.thalweg.eventgraph.TableDocument}. Use them only inside the methods of their {@link SharedDocument}.
  */
-public final class Tables {
+public class Tables {
     private final TableEditor editor;
     private final UnaryOperator<String> authors;
 
-    /** Not API: a client opens tables. */
-    public Tables(TableEditor editor) {
-        this(editor, agent -> agent);
-    }
-
     /**
-     * Not API: a client opens tables.
+     * For Thalweg's clients, which open tables.
      *
      * @param authors returns the author for whom an agent writes
      */
-    public Tables(TableEditor editor, UnaryOperator<String> authors) {
+    protected Tables(TableEditor editor, UnaryOperator<String> authors) {
         this.editor = editor;
         this.authors = authors;
     }

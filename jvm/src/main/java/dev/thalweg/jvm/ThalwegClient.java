@@ -14,6 +14,7 @@ import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.internal.ClientAccess;
 import dev.thalweg.jvm.internal.FileDocuments;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.jvm.internal.client.AbstractDocument;
@@ -71,7 +72,7 @@ import org.jspecify.annotations.Nullable;
  * {@code thalweg} and {@code levee} stand for HTTPS, and for HTTP if the host is the local machine; {@code http} and
  * {@code https} are used as they are. A path before the tenant is part of the service's address.
  */
-public final class ThalwegClient implements AutoCloseable {
+public final class ThalwegClient extends ClientAccess.Owner implements AutoCloseable {
     static {
         FileDocuments.register(ThalwegClient::openFiles);
     }
@@ -834,8 +835,8 @@ public final class ThalwegClient implements AutoCloseable {
         return machine.isClosed();
     }
 
-    /** Completes or fails when no document has edits on their way to the service. Not API. */
-    public CompletableFuture<Void> editsSent() {
+    @Override
+    protected CompletableFuture<Void> editsSent() {
         return machine.call(documents::sent)
                 .thenCompose(all -> CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new)));
     }

@@ -5,6 +5,7 @@ import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.internal.IssuerClaim;
+import dev.thalweg.jvm.internal.LoginTokens;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.CompactToken;
@@ -22,7 +23,7 @@ import java.util.List;
  * String token = issuer.sign("board-7", JsonObject.builder().put("id", "ada").put("name", "Ada").build(), Scopes.ALL);
  * }</pre>
  */
-public final class TokenIssuer {
+public final class TokenIssuer extends LoginTokens.Owner {
     private final String tenantId;
     private final byte[] key;
     private final long lifetimeSeconds;
@@ -67,8 +68,8 @@ public final class TokenIssuer {
         return sign(claims(documentId, user, scopes), key);
     }
 
-    /** Returns a token that also describes its login. Not API. */
-    public String sign(String documentId, JsonObject user, List<String> scopes, IssuerClaim login) {
+    @Override
+    protected String sign(String documentId, JsonObject user, List<String> scopes, IssuerClaim login) {
         return CompactToken.sign(login.addTo(claims(documentId, user, scopes).toJson()), key);
     }
 

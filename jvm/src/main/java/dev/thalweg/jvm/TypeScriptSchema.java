@@ -3,6 +3,7 @@ package dev.thalweg.jvm;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.internal.PageSchemas;
 import dev.thalweg.jvm.internal.SchemaFunction;
 import dev.thalweg.jvm.internal.typescript.SchemaDescription;
 import dev.thalweg.jvm.internal.typescript.TypeScriptCodecs;
@@ -36,7 +37,7 @@ import java.util.List;
  *
  * <p>All modules export the name {@code schema}, so a page that imports two must rename one.
  */
-public final class TypeScriptSchema {
+public final class TypeScriptSchema extends PageSchemas.Owner {
     private static final String USAGE = "the arguments must be CLASS.FIELD FILE [MODULE] [--formats], such as "
             + "org.example.Board.TYPE page/schema.ts";
     private static final List<String> APP_STRUCTURES = List.of("SharedMap", "SharedString", "SharedTree");
@@ -116,8 +117,8 @@ public final class TypeScriptSchema {
         return source.text(module);
     }
 
-    /** For the starter only; not part of the API. */
-    public SchemaFunction asFunction() {
+    @Override
+    protected SchemaFunction asFunction() {
         TypeScriptSource source = new TypeScriptSource(formats, false, false);
         declare(source);
         boolean hasTrees = parts.stream().anyMatch(part -> part.root() != null);
@@ -125,8 +126,8 @@ public final class TypeScriptSchema {
                 !parts.stream().map(TypeScriptSchema::className).allMatch(APP_STRUCTURES::contains));
     }
 
-    /** For the starter only; not part of the API. */
-    public JsonObject asJson() {
+    @Override
+    protected JsonObject asJson() {
         return SchemaDescription.of(parts, release, TypeScriptSchema::className);
     }
 

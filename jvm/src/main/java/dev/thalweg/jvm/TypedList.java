@@ -20,12 +20,12 @@ import java.util.function.UnaryOperator;
  *
  * @param <E> the type of an element
  */
-public final class TypedList<E> {
+public class TypedList<E> {
     private final ListEditor editor;
     private final Codec<E> codec;
 
-    /** Not API: a client opens lists. */
-    public TypedList(ListEditor editor, Codec<E> codec) {
+    /** For Thalweg's clients, which open lists. */
+    protected TypedList(ListEditor editor, Codec<E> codec) {
         this.editor = editor;
         this.codec = codec;
     }

@@ -11,6 +11,7 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.cli.ServiceOptions;
 import dev.thalweg.server.internal.session.SummaryControl;
 import dev.thalweg.server.storage.DocumentStore;
@@ -93,7 +94,7 @@ public final class Main implements Callable<Integer> {
             List<AutoCloseable> parts = new ArrayList<>();
             ThalwegServer server = ThalwegServer.start(settings, store,
                     options.memory() ? outcomes -> new MemoryJournal(space) : journals(options.folder(), parts));
-            server.replicas().summaries().start(SummaryControl.Times.of(settings.limits()));
+            ServerAccess.replicas(server).summaries().start(SummaryControl.Times.of(settings.limits()));
             address.set(server.address());
             parts.add(0, server);
             if (!peers.isEmpty()) {

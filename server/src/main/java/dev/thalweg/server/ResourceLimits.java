@@ -1,7 +1,6 @@
 package dev.thalweg.server;
 
 import dev.thalweg.sync.SyncLimits;
-import dev.thalweg.wire.internal.SocketIoTiming;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -73,11 +72,6 @@ public final class ResourceLimits {
     public ResourceLimits with(SyncLimits limits) {
         return with(Limit.MAX_PUSH, limits.maxPush()).with(Limit.MAX_PULL, limits.maxPull())
                 .with(Limit.MAX_RECORDS, limits.maxRecords());
-    }
-
-    /** Returns the limits that the service announces to Socket.IO clients. */
-    public SocketIoTiming timing() {
-        return new SocketIoTiming(getInt(Limit.PING_INTERVAL), getInt(Limit.PING_TIMEOUT), getInt(Limit.MAX_FRAME));
     }
 
     /** Returns the limits that {@code SyncLimits} contains. */

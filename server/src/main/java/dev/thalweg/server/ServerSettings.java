@@ -3,16 +3,12 @@ package dev.thalweg.server;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.http.HttpEndpoint;
-import dev.thalweg.server.internal.http.EventLoops;
-import dev.thalweg.server.internal.http.SocketEndpoint;
-import dev.thalweg.server.internal.session.DocumentHost;
-import dev.thalweg.server.internal.sync.SyncHost;
+import dev.thalweg.server.internal.ServerExtensions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * origins that may use it, additional routes, and a callback for fatal errors. Immutable; each {@code with} returns a
  * changed copy.
  */
-public final class ServerSettings {
+public final class ServerSettings extends ServerExtensions.Owner {
     private static final Pattern ORIGIN = Pattern.compile("[a-z][a-z0-9+.-]*://[^/?#\\s]+/?",
             Pattern.CASE_INSENSITIVE);
 
@@ -29,36 +25,29 @@ public final class ServerSettings {
     private final ResourceLimits limits;
     private final Set<String> origins;
     private final Map<String, HttpEndpoint> endpoints;
-    private final Map<String, SocketEndpoint> sockets;
     private final Consumer<Throwable> fatalErrors;
     private final ServerMonitor monitor;
     private final boolean briefHealth;
     private final boolean leveeResponses;
     private final @Nullable TlsFiles tls;
-    private final UnaryOperator<DocumentHost> documents;
-    private final UnaryOperator<SyncHost> localFirst;
-    private final @Nullable EventLoops eventLoops;
+    private final ServerExtensions extensions;
     /** Applied to service documents. */
     final Rules rules;
 
     private ServerSettings(ServerOptions options, ResourceLimits limits, Set<String> origins,
-            Map<String, HttpEndpoint> endpoints, Map<String, SocketEndpoint> sockets, Consumer<Throwable> fatalErrors,
+            Map<String, HttpEndpoint> endpoints, Consumer<Throwable> fatalErrors,
             ServerMonitor monitor, boolean briefHealth, boolean leveeResponses, @Nullable TlsFiles tls,
-            UnaryOperator<DocumentHost> documents, UnaryOperator<SyncHost> localFirst,
-            @Nullable EventLoops eventLoops, Rules rules) {
+            ServerExtensions extensions, Rules rules) {
         this.options = options;
         this.limits = limits;
         this.origins = origins;
         this.endpoints = endpoints;
-        this.sockets = sockets;
         this.fatalErrors = fatalErrors;
         this.monitor = monitor;
         this.briefHealth = briefHealth;
         this.leveeResponses = leveeResponses;
         this.tls = tls;
-        this.documents = documents;
-        this.localFirst = localFirst;
-        this.eventLoops = eventLoops;
+        this.extensions = extensions;
         this.rules = rules;
     }
 
@@ -67,9 +56,9 @@ public final class ServerSettings {
      * only logged.
      */
     public static ServerSettings of(ServerOptions options) {
-        return new ServerSettings(options, ResourceLimits.DEFAULT, Set.of(), Map.of(), Map.of(),
+        return new ServerSettings(options, ResourceLimits.DEFAULT, Set.of(), Map.of(),
                 error -> {
-                }, ServerMonitor.NONE, false, false, null, UnaryOperator.identity(), UnaryOperator.identity(), null,
+                }, ServerMonitor.NONE, false, false, null, ServerExtensions.NONE,
                 Rules.NONE);
     }
 
@@ -93,11 +82,6 @@ public final class ServerSettings {
         return endpoints;
     }
 
-    /** Returns the additional protocols for WebSockets by their path. */
-    public Map<String, SocketEndpoint> socketEndpoints() {
-        return sockets;
-    }
-
     /** Returns the callback for the first fatal error. */
     public Consumer<Throwable> fatalErrors() {
         return fatalErrors;
@@ -115,14 +99,14 @@ public final class ServerSettings {
 
     /** Returns a copy with other options. */
     public ServerSettings withOptions(ServerOptions others) {
-        return new ServerSettings(others, limits, origins, endpoints, sockets, fatalErrors,
-                monitor, briefHealth, leveeResponses, tls, documents, localFirst, eventLoops, rules);
+        return new ServerSettings(others, limits, origins, endpoints, fatalErrors,
+                monitor, briefHealth, leveeResponses, tls, extensions, rules);
     }
 
     /** Returns a copy with other limits. */
     public ServerSettings withLimits(ResourceLimits others) {
-        return new ServerSettings(options, others, origins, endpoints, sockets, fatalErrors,
-                monitor, briefHealth, leveeResponses, tls, documents, localFirst, eventLoops, rules);
+        return new ServerSettings(options, others, origins, endpoints, fatalErrors,
+                monitor, briefHealth, leveeResponses, tls, extensions, rules);
     }
 
     /**
@@ -138,8 +122,8 @@ public final class ServerSettings {
                         "An origin must be like https://docs.example.org, without a path, was '" + origin + "'");
             }
         }
-        return new ServerSettings(options, limits, Set.copyOf(allowed), endpoints, sockets, fatalErrors, monitor,
-                briefHealth, leveeResponses, tls, documents, localFirst, eventLoops, rules);
+        return new ServerSettings(options, limits, Set.copyOf(allowed), endpoints, fatalErrors, monitor,
+                briefHealth, leveeResponses, tls, extensions, rules);
     }
 
     /**
@@ -156,24 +140,8 @@ public final class ServerSettings {
         }
         Map<String, HttpEndpoint> more = new HashMap<>(endpoints);
         more.put(prefix, endpoint);
-        return new ServerSettings(options, limits, origins, Map.copyOf(more), sockets, fatalErrors, monitor,
-                briefHealth, leveeResponses, tls, documents, localFirst, eventLoops, rules);
-    }
-
-    /**
-     * Returns a copy with an additional protocol for WebSockets at a path.
-     *
-     * @param path for example {@code /socket/websocket}
-     * @throws IllegalArgumentException if it does not start with a slash
-     */
-    public ServerSettings withSocketEndpoint(String path, SocketEndpoint endpoint) {
-        if (!path.startsWith("/")) {
-            throw new IllegalArgumentException("the path of an endpoint starts with a slash, was '" + path + "'");
-        }
-        Map<String, SocketEndpoint> more = new HashMap<>(sockets);
-        more.put(path, endpoint);
-        return new ServerSettings(options, limits, origins, endpoints, Map.copyOf(more), fatalErrors, monitor,
-                briefHealth, leveeResponses, tls, documents, localFirst, eventLoops, rules);
+        return new ServerSettings(options, limits, origins, Map.copyOf(more), fatalErrors, monitor,
+                briefHealth, leveeResponses, tls, extensions, rules);
     }
 
     /**
@@ -183,14 +151,14 @@ public final class ServerSettings {
      * @param callback called once, on the thread where the error occurred
      */
     public ServerSettings withFatalErrors(Consumer<Throwable> callback) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, callback, monitor, briefHealth,
-                leveeResponses, tls, documents, localFirst, eventLoops, rules);
+        return new ServerSettings(options, limits, origins, endpoints, callback, monitor, briefHealth,
+                leveeResponses, tls, extensions, rules);
     }
 
     /** Returns a copy that another monitor observes. */
     public ServerSettings withMonitor(ServerMonitor other) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, other, briefHealth,
-                leveeResponses, tls, documents, localFirst, eventLoops, rules);
+        return new ServerSettings(options, limits, origins, endpoints, fatalErrors, other, briefHealth,
+                leveeResponses, tls, extensions, rules);
     }
 
     /** Returns whether {@code GET /health} has only a status. */
@@ -203,8 +171,8 @@ public final class ServerSettings {
      * are for a service without other metrics.
      */
     public ServerSettings withBriefHealth() {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, true,
-                leveeResponses, tls, documents, localFirst, eventLoops, rules);
+        return new ServerSettings(options, limits, origins, endpoints, fatalErrors, monitor, true,
+                leveeResponses, tls, extensions, rules);
     }
 
     /** Returns whether {@link #withLeveeResponses} is set. */
@@ -217,8 +185,8 @@ public final class ServerSettings {
      * an object that has the messages as {@code value}, including the one whose number is {@code to}.
      */
     public ServerSettings withLeveeResponses() {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth, true,
-                tls, documents, localFirst, eventLoops, rules);
+        return new ServerSettings(options, limits, origins, endpoints, fatalErrors, monitor, briefHealth, true,
+                tls, extensions, rules);
     }
 
     /**
@@ -226,58 +194,24 @@ public final class ServerSettings {
      * null.
      */
     public ServerSettings withTls(@Nullable TlsFiles files) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,
-                leveeResponses, files, documents, localFirst, eventLoops, rules);
-    }
-
-    /** Returns the function that {@link #withDocuments} sets. */
-    public UnaryOperator<DocumentHost> documents() {
-        return documents;
-    }
-
-    /**
-     * Returns a copy whose clients connect to another document host.
-     *
-     * @param wrapper returns it; its argument hosts the documents of this process
-     */
-    public ServerSettings withDocuments(UnaryOperator<DocumentHost> wrapper) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,
-                leveeResponses, tls, wrapper, localFirst, eventLoops, rules);
-    }
-
-    /** Returns the function that {@link #withLocalFirst} sets. */
-    public UnaryOperator<SyncHost> localFirst() {
-        return localFirst;
-    }
-
-    /**
-     * Returns a copy whose clients use another host of local-first documents.
-     *
-     * @param wrapper returns it; its argument serves the documents of this process, and is a
-     *                {@link dev.thalweg.server.internal.sync.SyncService}
-     */
-    public ServerSettings withLocalFirst(UnaryOperator<SyncHost> wrapper) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,
-                leveeResponses, tls, documents, wrapper, eventLoops, rules);
-    }
-
-    /** Returns the threads that handle connections, or null if the service starts its own ones. */
-    public @Nullable EventLoops eventLoops() {
-        return eventLoops;
-    }
-
-    /**
-     * Returns a copy whose connections are handled by the threads of the program, whatever number
-     * {@link ServerOptions#eventLoops} has. The program ends them, after the service.
-     */
-    public ServerSettings withEventLoops(EventLoops loops) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,
-                leveeResponses, tls, documents, localFirst, loops, rules);
+        return new ServerSettings(options, limits, origins, endpoints, fatalErrors, monitor, briefHealth,
+                leveeResponses, files, extensions, rules);
     }
 
     /** Returns a copy with a further rule for service documents. All nodes of a cluster need the same rules. */
     public ServerSettings withRule(EditRule<?> rule) {
-        return new ServerSettings(options, limits, origins, endpoints, sockets, fatalErrors, monitor, briefHealth,
-                leveeResponses, tls, documents, localFirst, eventLoops, rules.and(rule));
+        return new ServerSettings(options, limits, origins, endpoints, fatalErrors, monitor, briefHealth,
+                leveeResponses, tls, extensions, rules.and(rule));
+    }
+
+    @Override
+    protected ServerExtensions extensions() {
+        return extensions;
+    }
+
+    @Override
+    protected ServerSettings withExtensions(ServerExtensions others) {
+        return new ServerSettings(options, limits, origins, endpoints, fatalErrors, monitor, briefHealth,
+                leveeResponses, tls, others, rules);
     }
 }

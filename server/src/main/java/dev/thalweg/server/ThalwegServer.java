@@ -21,9 +21,12 @@ import dev.thalweg.server.auth.internal.ProgramAccess;
 import dev.thalweg.server.auth.internal.Revocation;
 import dev.thalweg.server.auth.internal.Revocations;
 import dev.thalweg.server.auth.internal.SharedJournal;
+import dev.thalweg.server.auth.internal.TenantsAccess;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.internal.FatalErrors;
 import dev.thalweg.server.internal.Postponement;
+import dev.thalweg.server.internal.ServerAccess;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.StartFailure;
 import dev.thalweg.server.internal.embedded.EmbeddedDocuments;
 import dev.thalweg.server.internal.http.Listener;
@@ -86,7 +89,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  */
-public final class ThalwegServer implements AutoCloseable {
+public final class ThalwegServer extends ServerAccess.Owner implements AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(ThalwegServer.class);
     private static final int START_SECONDS = 30;
     private static final int STOP_SECONDS = 20;
@@ -141,7 +144,7 @@ public final class ThalwegServer implements AutoCloseable {
         owned = new Documents(store, committer, settings.limits(), workers, clock,
                 ServerMonitor.of(List.of(settings.monitor(), compression, recent)),
                 settings.limits().getInt(Limit.BLOCK_SIZE), replicas);
-        documents = settings.documents().apply(owned);
+        documents = ServerExtensions.of(settings).documents().apply(owned);
         DocumentStorage stored = new DocumentStorage(store, committer, clock, recent,
                 settings.limits().getInt(Limit.DELTA_PAGE),
                 RuleCheck.install(settings.rules, replicas, settings.monitor()), replicas.loads());
@@ -153,7 +156,7 @@ public final class ThalwegServer implements AutoCloseable {
             opened.add(new SharedJournal(journals.apply(outcomes), outcomes));
             return opened.getLast().journal();
         }, shared, options.entries(), fatal.threads("thalweg-sync"), settings.monitor());
-        Authority accounts = options.tenants().authority();
+        Authority accounts = TenantsAccess.authority(options.tenants());
         // It is read in any case: the service may have run without accounts before.
         inJournal = new JournalAuthority(accounts == null ? new Revocations(clock) : accounts.revocations(),
                 opened.getLast(), clock);
@@ -161,10 +164,10 @@ public final class ThalwegServer implements AutoCloseable {
         DocumentIndex index = new DocumentIndex(store, opened.getLast());
         authority.started(index);
         sync.onCreating(authority::creatingLocalFirst);
-        SyncHost host = settings.localFirst().apply(sync);
+        SyncHost host = ServerExtensions.of(settings).localFirst().apply(sync);
         localFirst = host;
-        ServerSettings complete = settings.withLocalFirst(local -> host)
-                .withOptions(options.withTenants(options.tenants().withAuthority(authority)));
+        ServerSettings complete = ServerExtensions.withLocalFirst(settings, local -> host)
+                .withOptions(options.withTenants(TenantsAccess.withAuthority(options.tenants(), authority)));
         listener = new Listener(complete, store, committer, stored, documents, sync, requests, endpoints, fatal, clock);
         revocationThreads = fatal.threads("thalweg-revocations");
         if (!host.equals(sync)) {
@@ -266,12 +269,6 @@ public final class ThalwegServer implements AutoCloseable {
      */
     public static ThalwegServer start(ServerSettings settings, DocumentStore store,
             Function<Executor, Journal> journals) throws ServerException {
-        return start(settings, store, journals, server -> {});
-    }
-
-    /** Does the same, and passes the service to a function before any client can connect. Not API. */
-    public static ThalwegServer start(ServerSettings settings, DocumentStore store,
-            Function<Executor, Journal> journals, Consumer<ThalwegServer> prepare) throws ServerException {
         List<String> overlapping = settings.options().tenants().overlapping();
         if (overlapping != null) {
             close(store);
@@ -282,7 +279,7 @@ public final class ThalwegServer implements AutoCloseable {
         ThalwegServer server = new ThalwegServer(settings, ServerStore.of(store), journals, System::currentTimeMillis);
         try {
             server.inJournal.read();
-            prepare.accept(server);
+            ServerExtensions.of(settings).prepare().accept(server);
             server.listener.start().toCompletableFuture().get(START_SECONDS, TimeUnit.SECONDS);
             return server;
         } catch (IOException e) {
@@ -342,8 +339,8 @@ public final class ThalwegServer implements AutoCloseable {
         revoke(Authority.everybody(tenantId, documentId));
     }
 
-    /** Invalidates some tokens, such as those of one login. Not API. */
-    public void revoke(Revocation.Target target) throws ServerException {
+    @Override
+    protected void revoke(Revocation.Target target) throws ServerException {
         if (Postponement.takes(target, this::revoke)) {
             return;
         }
@@ -359,56 +356,51 @@ public final class ThalwegServer implements AutoCloseable {
         }
     }
 
-    /** Replaces the quotas of a tenant on this node; the settings apply to those that are missing. Not API. */
-    public void setQuota(String tenantId, Map<Limit, Long> quotas) {
+    @Override
+    protected void setQuota(String tenantId, Map<Limit, Long> quotas) {
         committer.usage().setQuota(tenantId, quotas);
     }
 
-    /** Measures what a tenant has stored. Blocks. Not API. */
-    public ManagedStore.Usage usage(String tenantId) throws StoreException {
+    @Override
+    protected ManagedStore.Usage usage(String tenantId) throws StoreException {
         return committer.usage().measure(tenantId);
     }
 
-    /** Removes the stored revocations of a deleted tenant. Not API. */
-    public void forgetRevocations(String tenantId) throws IOException {
+    @Override
+    protected void forgetRevocations(String tenantId) throws IOException {
         inJournal.forget(tenantId);
     }
 
-    /** Returns the connections of this node to documents of both kinds. Not API. */
-    public OpenConnections connections() {
+    @Override
+    protected OpenConnections connections() {
         return listener.connections();
     }
 
-    /** Returns the replicas of this node's service documents. Not API. */
-    public Replicas replicas() {
+    @Override
+    protected Replicas replicas() {
         return replicas;
     }
 
-    /** Returns the history of the service documents. Not API. */
-    public History history() {
+    @Override
+    protected History history() {
         return management.history();
     }
 
-    /** Runs a task on a service document that this node owns, see {@link Documents#run}. Not API. */
-    public <T extends @Nullable Object> CompletableFuture<T> run(DocumentKey document, DocumentTask<T> task) {
+    @Override
+    protected <T extends @Nullable Object> CompletableFuture<T> run(DocumentKey document, DocumentTask<T> task) {
         return owned.run(document, listener.loop(), task);
     }
 
-    /**
-     * Sets whether this service leaves all documents to another one that has the same store, and answers 503 for them.
-     * From the first call on, it also reads the revocations of the other one. Not API.
-     *
-     * @return completes when the documents that were open are stored and closed
-     */
-    public CompletableFuture<Void> standBy(boolean waits) {
+    @Override
+    protected CompletableFuture<Void> standBy(boolean waits) {
         followRevocations();
         String reason = waits ? "Another instance of the service has the documents" : null;
         listener.standBy(waits);
         return CompletableFuture.allOf(owned.standBy(reason), sync.standBy(reason));
     }
 
-    /** Completes when the monitor has been told of all edits of service documents that are stored now. Not API. */
-    public CompletableFuture<Void> editsReported() {
+    @Override
+    protected CompletableFuture<Void> editsReported() {
         return owned.editsReported();
     }
 
@@ -418,8 +410,8 @@ public final class ThalwegServer implements AutoCloseable {
         }
     }
 
-    /** Handles a connection of another server in this process. Returns false unless it listens. Not API. */
-    public boolean accept(ForwardedChannel channel) {
+    @Override
+    protected boolean accept(ForwardedChannel channel) {
         return listener.accept(channel);
     }
 

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.http.EventLoops;
 import dev.thalweg.server.storage.internal.MemoryStore;
 import java.net.http.HttpResponse;
@@ -75,7 +76,8 @@ class AnonymousLimitsTest {
         // With several threads, the service could take the last connection for an older one.
         try (EventLoops thread = new EventLoops(1);
                 TestServer small = TestServer.start(new MemoryStore(),
-                        ServerSettings.of(ServerOptions.DEFAULT).withLimits(limits).withEventLoops(thread))) {
+                        ServerExtensions.withEventLoops(ServerSettings.of(ServerOptions.DEFAULT).withLimits(limits),
+                                thread))) {
             List<RawHttp> silent = new ArrayList<>();
             for (int i = 0; i < 3 * MOST; i++) {
                 silent.add(new RawHttp(small));

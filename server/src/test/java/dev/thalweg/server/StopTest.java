@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.Tenants;
 import dev.thalweg.server.auth.TestTokens;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.http.EventLoops;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.internal.MemoryStore;
@@ -99,7 +100,7 @@ class StopTest {
     @Test
     void otherSocketsCanUseTheThreadsOfTheProgramAfterwards() throws Exception {
         try (EventLoops loops = new EventLoops(2)) {
-            ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT).withEventLoops(loops);
+            ServerSettings settings = ServerExtensions.withEventLoops(ServerSettings.of(ServerOptions.DEFAULT), loops);
             for (int i = 0; i < 2; i++) {
                 TestServer server = TestServer.start(new MemoryStore(), settings);
                 try (RawClient client = RawClient.write(server, server.create())) {

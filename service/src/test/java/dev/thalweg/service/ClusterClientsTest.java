@@ -27,6 +27,7 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.http.EventLoops;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.internal.cluster.ClusterSettings;
@@ -204,8 +205,8 @@ class ClusterClientsTest {
             ServiceCluster node = ServiceCluster.start(
                     new ClusterSettings("127.0.0.1", ChildProcess.freePort(), List.of()), TestCluster.PATIENT,
                     loops.next());
-            ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))
-                    .withEventLoops(loops).withDocuments(node::host).withLocalFirst(node::localFirst);
+            ServerSettings settings = ServerExtensions.inCluster(ServerSettings.of(
+                    ServerOptions.DEFAULT.withAddress("127.0.0.1", 0)), loops, node::host, node::localFirst);
             try (loops;
                     Storage storage = Storage.database(cluster.database);
                     BlockingJournal journal = storage.journal();

@@ -337,7 +337,7 @@ public final class SyncSession<C> {
 
             @Override
             public void failed(Failure failure) {
-                if (failure.equals(SessionTokens.READ_ONLY)) {
+                if (failure.equals(SessionTokens.readOnly())) {
                     exchanged();
                     asked.forEach(each -> notifyListener(() -> each.failed(failure)));
                     return;

@@ -22,6 +22,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -125,7 +126,7 @@ final class StoredReview {
         try (EmbeddedService service = EmbeddedService.builder().folder(folder)
                 .tenant(entry.string("tenant"), "k".repeat(40)).port(0).start()) {
             double day = (double) Duration.ofDays(1).toMillis();
-            read.put("due", service.server().replicas().read(new DocumentKey(service.tenant(), id))
+            read.put("due", ServerAccess.replicas(service.server()).read(new DocumentKey(service.tenant(), id))
                     .collect(Long.parseLong(entry.string("written")) + 2 * day, day));
             SharedDocument<Review> document = get(service.client("reader").openExisting(id, Review.TYPE));
             for (int i = 0; i < strings.size(); i++) {

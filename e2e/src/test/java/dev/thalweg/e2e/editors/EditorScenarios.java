@@ -8,9 +8,9 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.e2e.support.BrowserControl;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.protocol.Scopes;
-import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.internal.markup.Boundaries;
+import dev.thalweg.richtext.internal.markup.ColumnFormat;
 import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
 import java.io.IOException;
@@ -347,7 +347,7 @@ abstract class EditorScenarios {
 
     /** A column with kept markup, which gets the edits of the text. */
     private final class Column {
-        private final KeptMarkup markup = new KeptMarkup(RichTextFormat.forKeptMarkup());
+        private final KeptMarkup markup = new KeptMarkup(ColumnFormat.forKeptMarkup());
         private String value;
         private String export = column();
 
@@ -476,7 +476,7 @@ abstract class EditorScenarios {
         apply(use);
         eventually(() -> assertThat(html().replace("<p></p>", "")).contains(use.result()));
         String after = html();
-        KeptMarkup markup = new KeptMarkup(RichTextFormat.forKeptMarkup());
+        KeptMarkup markup = new KeptMarkup(ColumnFormat.forKeptMarkup());
         assertThat(markup.apply(use.column(), exported, column(), markup.check(use.column(), exported),
                 EditHistory.EMPTY).column()
                 .replaceAll("\n|<p>(?:<br>|&nbsp;)?</p>", "").replace("<td><br></td>", "<td></td>"))
@@ -566,7 +566,7 @@ abstract class EditorScenarios {
     }
 
     private String column() {
-        return document.read(body -> RichTextFormat.forColumns().format().export(body.collaborative())).stripTrailing();
+        return document.read(body -> ColumnFormat.forColumns().format().export(body.collaborative())).stripTrailing();
     }
 
     private void awaitHtml(String expected) {

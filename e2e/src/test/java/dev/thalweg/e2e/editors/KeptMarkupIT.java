@@ -12,6 +12,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.markup.Boundaries;
+import dev.thalweg.richtext.internal.markup.ColumnFormat;
 import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
 import dev.thalweg.testkit.process.ProcessCommand;
@@ -40,8 +41,8 @@ import org.junit.jupiter.api.Test;
 @Tag("interop")
 @Tag("random")
 class KeptMarkupIT {
-    private static final RichTextFormat FORMAT = RichTextFormat.forKeptMarkup().format();
-    private static final KeptMarkup MARKUP = new KeptMarkup(RichTextFormat.forKeptMarkup());
+    private static final RichTextFormat FORMAT = ColumnFormat.forKeptMarkup().format();
+    private static final KeptMarkup MARKUP = new KeptMarkup(ColumnFormat.forKeptMarkup());
     /* Some edits are inside a formula or raw text, or would break a template tag, and must be refused. */
     private static final int MAX_REFUSED_PERCENT = 3;
     /* In the values of a template engine, half of the edits are moves, and a third of the text is tags. */

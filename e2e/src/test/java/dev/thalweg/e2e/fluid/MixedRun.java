@@ -9,6 +9,7 @@ import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask.OpenDocument;
 import dev.thalweg.server.internal.session.SummaryResult;
 import dev.thalweg.server.storage.DocumentKey;
@@ -404,7 +405,7 @@ final class MixedRun<E> {
     /* Returns false if Thalweg postpones it. */
     private boolean writeSummary(Kind writer) {
         if (writer == Kind.SERVICE) {
-            SummaryResult result = setting.server().run(key(), OpenDocument::summarize).join();
+            SummaryResult result = ServerAccess.run(setting.server(), key(), OpenDocument::summarize).join();
             if (result instanceof SummaryResult.Postponed refused && refused.reason().contains(CYCLE)) {
                 return false;
             } else if (!(result instanceof SummaryResult.Written)) {

@@ -36,6 +36,7 @@ import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask;
 import dev.thalweg.server.internal.session.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
@@ -275,7 +276,7 @@ class ReplicaRandomIT {
         }
 
         private <T> CompletableFuture<T> onDocument(DocumentTask<T> task) {
-            return server.run(new DocumentKey(ServiceEndpoint.DEVELOPMENT_TENANT, id), task);
+            return ServerAccess.run(server, new DocumentKey(ServiceEndpoint.DEVELOPMENT_TENANT, id), task);
         }
 
         private ContainerServices services(String user) {

@@ -19,6 +19,7 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.MemoryStore;
@@ -97,7 +98,7 @@ class RetentionIT {
             try (CollectionScan unused = CollectionScan.start(server, store, Duration.ofSeconds(1))) {
                 await().atMost(PATIENCE.multipliedBy(3)).until(() -> removed(store, key).contains("/_blobs/"));
             }
-            server.replicas().summaries().stop();
+            ServerAccess.replicas(server).summaries().stop();
             String removed = removed(store, key);
             // The map, and the local id and storage id of its image.
             assertThat(removed.split(",", -1)).hasSize(3);

@@ -16,6 +16,7 @@ import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.MemoryStore;
@@ -57,7 +58,7 @@ class UneditedSummariesIT {
 
             viewUntilSummary(ben, key);
             String marked = viewUntilSummary(ben, key);
-            server.replicas().summaries().stop();
+            ServerAccess.replicas(server).summaries().stop();
 
             StockDocument loaded = ada.open(key.documentId(), OBJECTS, "2");
             assertThat(loaded.call("map", "get", "before").toJson()).isEqualTo("1");

@@ -9,6 +9,7 @@ import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.RecordCodecs;
 import dev.thalweg.jvm.TypeScriptSchema;
+import dev.thalweg.jvm.internal.PageSchemas;
 import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.StoredKey;
 import dev.thalweg.jvm.tree.TreeTypes;
@@ -173,7 +174,7 @@ class TypeScriptSchemaIT {
                 assert.deepEqual(described, await read(generated, "generated"));
                 console.log(described.usual, described.formats.earlier.join(), described.kinds.join(), described.title);
                 service.close();
-                """.formatted(repair.toJson(), TypeScriptSchema.of(TYPE).asJson().toJson()));
+                """.formatted(repair.toJson(), PageSchemas.asJson(TypeScriptSchema.of(TYPE)).toJson()));
         assertThat(ProcessCommand.of("node", "described.js").folder(folder).run().strip())
                 .isEqualTo("DONE OPEN,DONE decoded,notDecoded,notDecoded,decoded,notDecoded notDecoded");
     }

@@ -20,6 +20,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.jvm.internal.LoginId;
+import dev.thalweg.jvm.internal.LoginTokens;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
@@ -324,7 +325,8 @@ class ReleasedCustomersIT {
                 Files.readString(folder.resolve("data/documents/tenant.key")));
         List<Integer> statuses = new ArrayList<>();
         for (String login : List.of(claims.object("thalweg").string("session"), "another")) {
-            String token = issuer.sign("customer-1", claims.object("user"), Scopes.ALL, new LoginId(login));
+            String token = LoginTokens.sign(issuer, "customer-1", claims.object("user"), Scopes.ALL,
+                    new LoginId(login));
             statuses.add(page.request().get(address + "thalweg/documents/customers/customer-1",
                     RequestOptions.create().setHeader("Authorization", "Bearer " + token)).status());
         }

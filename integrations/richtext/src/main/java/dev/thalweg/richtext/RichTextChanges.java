@@ -53,8 +53,9 @@ import org.jspecify.annotations.Nullable;
  * undone, appear as deleted and inserted. A table has the rows and columns of both points, and empty cells where one of
  * them had none.
  */
-public final class RichTextChanges {
-    private RichTextChanges() {}
+public class RichTextChanges {
+    /** For the route of a service. */
+    protected RichTextChanges() {}
 
     private record Text(Handle handle, List<TextEdit> contents) {}
 
@@ -107,8 +108,8 @@ public final class RichTextChanges {
                 .thenApplyAsync(earlier -> write(earlier, steps(edits, later.handle), later.contents))));
     }
 
-    /** Does the same for the route of a service. Not API. */
-    public static String toHtml(TextChanges changes) throws ProtocolException {
+    /** Does the same for the route of a service. */
+    protected static String htmlOf(TextChanges changes) throws ProtocolException {
         List<Step> steps = new ArrayList<>();
         for (JsonObject edit : changes.edits()) {
             List<TextChange> own = new ArrayList<>();

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * elements of references and notes: a number in their place is ordinary text. New notes, and references to other
  * clauses, need JSON or an editor.
  */
-public final class RichTextFormat {
+public final class RichTextFormat extends ColumnFormat.Owner {
     /**
      * An HTML fragment, as in {@link RichTexts#toHtml}. The input may also be a whole page.
      *
@@ -200,17 +200,9 @@ public final class RichTextFormat {
         return withAttachmentUrls(path -> urls.getOrDefault(path, path));
     }
 
-    /** For the starter only; not part of the API. */
-    public static ColumnFormat forColumns() {
-        return forColumns(Input.Source.COLUMN);
-    }
-
-    /** For the starter only; not part of the API. */
-    public static ColumnFormat forKeptMarkup() {
-        return forColumns(Input.Source.KEPT_COLUMN);
-    }
-
-    private static ColumnFormat forColumns(Input.Source origin) {
+    @Override
+    protected ColumnFormat forColumns(boolean keepsMarkup) {
+        Input.Source origin = keepsMarkup ? Input.Source.KEPT_COLUMN : Input.Source.COLUMN;
         return new HtmlColumns(new RichTextFormat(Format.HTML, Schema.STANDARD, InputLimits.NONE, path -> path, origin),
                 origin);
     }

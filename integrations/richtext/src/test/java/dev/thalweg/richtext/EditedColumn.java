@@ -11,7 +11,7 @@ import dev.thalweg.text.CollaborativeText;
 
 /** A column with kept markup that gets one burst after another, as from the owner of its document. */
 final class EditedColumn {
-    static final ColumnFormat FORMAT = RichTextFormat.forKeptMarkup();
+    static final ColumnFormat FORMAT = ColumnFormat.forKeptMarkup();
 
     String value;
     String export;

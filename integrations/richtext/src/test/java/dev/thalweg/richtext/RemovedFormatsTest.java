@@ -3,6 +3,7 @@ package dev.thalweg.richtext;
 import static dev.thalweg.richtext.EditedColumn.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.richtext.internal.markup.ColumnFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,7 +51,7 @@ class RemovedFormatsTest {
     void onlyKeptMarkupHasTheIndentsOfOtherEditors(String start, int level) {
         assertThat(export(start + "x").replaceAll("(?s).*ql-indent-(\\d).*|.+", "0$1"))
                 .isEqualTo(level == 0 ? "0" : "0" + level);
-        assertThat(RichTextFormat.forColumns().rewritten(start + "x")).doesNotContain("indent");
+        assertThat(ColumnFormat.forColumns().rewritten(start + "x")).doesNotContain("indent");
     }
 
     @Test

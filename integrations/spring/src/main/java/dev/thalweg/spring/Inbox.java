@@ -50,7 +50,7 @@ import org.springframework.security.core.Authentication;
  * have the usual metrics and health.
  * </ul>
  */
-public final class Inbox {
+public final class Inbox extends InboxDefinition.Owner {
     private final InboxDefinition definition;
 
     private Inbox(InboxDefinition definition) {
@@ -136,8 +136,8 @@ public final class Inbox {
                 definition.reminders(), definition.nodes(), Objects.requireNonNull(words, "words")));
     }
 
-    /** Returns its settings. Not API. */
-    public InboxDefinition definition() {
+    @Override
+    protected InboxDefinition definition() {
         return definition;
     }
 
@@ -224,13 +224,13 @@ public final class Inbox {
     }
 
     /** What a user has left unread. */
-    public static final class Reminder {
+    public static class Reminder {
         private final String tenantId;
         private final String userId;
         private final List<Entry> entries;
 
-        /** Creates a reminder. Not API. */
-        public Reminder(String tenantId, String userId, Notification[] notifications) {
+        /** For the starter, which creates reminders. */
+        protected Reminder(String tenantId, String userId, Notification[] notifications) {
             this.tenantId = tenantId;
             this.userId = userId;
             entries = List.of(notifications).stream().map(Entry::new).toList();

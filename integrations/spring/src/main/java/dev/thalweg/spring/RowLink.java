@@ -34,7 +34,7 @@ import org.springframework.security.core.Authentication;
  * <p>Edits of the backend are written like those of users. So is the restore of a version. The
  * {@linkplain dev.thalweg.spring package} describes transactions, locks, validation, refreshes and restores.
  */
-public final class RowLink {
+public final class RowLink extends LinkDefinition.Owner {
     /**
      * The application's part of each write.
      *
@@ -480,8 +480,8 @@ public final class RowLink {
         definition.running().delete(tenantId, documentId(key));
     }
 
-    /** For the starter only; not part of the API. */
-    public LinkDefinition definition() {
+    @Override
+    protected LinkDefinition definition() {
         return definition;
     }
 

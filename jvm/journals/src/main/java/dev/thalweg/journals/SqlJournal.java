@@ -2,7 +2,6 @@ package dev.thalweg.journals;
 
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
-import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
@@ -129,15 +128,15 @@ public final class SqlJournal implements BlockingJournal {
     }
 
     @Override
-    public boolean start(StreamStart start) throws IOException {
+    public boolean start(String stream, int version, byte[] snapshot) throws IOException {
         return inTransaction(open -> {
-            Row row = Objects.requireNonNull(lock(open, List.of(start.stream())).get(start.stream()));
+            Row row = Objects.requireNonNull(lock(open, List.of(stream)).get(stream));
             if (row.version > 0 || row.snapshotVersion >= 0) {
                 return false;
             }
-            save(open, new JournalWrite.Save(start.stream(), start.version(), start.snapshot()), row);
-            update(open, "UPDATE thalweg_stream SET truncated = ?, version = ? WHERE id = ?", start.version(),
-                    start.version(), row.id);
+            save(open, new JournalWrite.Save(stream, version, snapshot), row);
+            update(open, "UPDATE thalweg_stream SET truncated = ?, version = ? WHERE id = ?", version,
+                    version, row.id);
             return true;
         });
     }

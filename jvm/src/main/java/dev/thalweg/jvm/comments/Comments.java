@@ -14,6 +14,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.Quotation.Range;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.jvm.comments.internal.ImportedThread;
 import dev.thalweg.jvm.comments.internal.ThreadContent;
 import dev.thalweg.platform.internal.Reason;
@@ -62,7 +63,7 @@ import org.jspecify.annotations.Nullable;
  * body is blank or has more than 10,000 characters. They throw an {@link IllegalStateException} if the document is
  * read-only. Only the {@link #rule} checks authors.
  */
-public final class Comments {
+public final class Comments extends CommentsAccess.CommentsOwner {
     static final Comparator<CommentThread> TEXT_ORDER = Comparator
             .comparing((CommentThread thread) -> thread.text().path()).thenComparing(CommentThread::orphaned)
             .thenComparingInt(CommentThread::from).thenComparing(thread -> thread.comments().getFirst().created())
@@ -170,8 +171,8 @@ public final class Comments {
                 .map(comments -> read(comments, new Searches()));
     }
 
-    /** Returns the comments of a thread, and reads no other part of the document. Not API. */
-    public ThreadContent content(String threadId) {
+    @Override
+    protected ThreadContent content(String threadId) {
         List<StoredComment> comments = ofThread(threadId);
         Handle text = comments.isEmpty() ? null : comments.getFirst().quotation().text();
         Target target = text == null ? null : Target.read(text);
@@ -308,8 +309,8 @@ public final class Comments {
         return anchor(text, id, range);
     }
 
-    /** Stores the comments of a file, and reads the text and the other comments only once for that. Not API. */
-    public void addImported(SharedString text, ImportedThread... threads) {
+    @Override
+    protected void addImported(SharedString text, ImportedThread... threads) {
         SearchedText searched = Lookups.characters(text);
         String characters = searched.characters;
         Map<String, List<StoredComment>> existing = stored(id -> true);

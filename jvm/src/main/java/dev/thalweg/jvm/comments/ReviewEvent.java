@@ -2,6 +2,7 @@ package dev.thalweg.jvm.comments;
 
 import dev.thalweg.dds.Handle;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.jvm.comments.internal.Participants;
 import dev.thalweg.jvm.internal.EditFollower;
 import java.time.Instant;
@@ -9,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Something that {@link ReviewEvents} reports. Immutable. Its threads and comments are as they were at its delivery. */
-public abstract class ReviewEvent {
+public abstract class ReviewEvent extends CommentsAccess.EventOwner {
     /** What all events have. */
     record Origin(String id, EditFollower.Source source, Author user, Instant time) {}
 
@@ -73,8 +74,8 @@ public abstract class ReviewEvent {
             this.participants = participants;
         }
 
-        /** Returns the users whom the thread concerns. Not API. */
-        public Participants participants() {
+        @Override
+        protected Participants participants() {
             return participants;
         }
 

@@ -2,7 +2,9 @@ package dev.thalweg.jvm.comments;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.jvm.Projection;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.jvm.internal.EditFollower;
+import dev.thalweg.jvm.internal.projection.EditProjections;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An imported document causes events for its history since the first start of the projection. So compare an event's
  * {@link ReviewEvent#time()} with the present before you send a mail.
  */
-public final class ReviewEvents {
+public final class ReviewEvents extends CommentsAccess.EventsOwner {
     /**
      * Handles one kind of events.
      *
@@ -169,11 +171,11 @@ public final class ReviewEvents {
         return projection((tenantId, documentId) -> {});
     }
 
-    /** Returns the same projection, which also reports deleted documents. Not API. */
-    public Projection<?> projection(EditFollower.Deletions deletions) {
+    @Override
+    protected Projection<?> projection(EditFollower.Deletions deletions) {
         boolean corrects = handlers.stream().anyMatch(Registration::corrects);
         KnownMentions mentions = new KnownMentions();
-        return Projection.ofEdits(name, documents, new EditFollower() {
+        return EditProjections.ofEdits(name, documents, new EditFollower() {
             @Override
             public Instant since(Instant firstStart) {
                 return since == null ? firstStart : since;

@@ -1,6 +1,5 @@
 package dev.thalweg.jvm.journal;
 
-import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.StreamExtent;
@@ -45,9 +44,10 @@ public interface BlockingJournal extends AutoCloseable {
     /**
      * Creates a stream with a snapshot in one durable step, in a time that does not depend on its version. For copies.
      *
+     * @param version that of the snapshot, and the number of truncated records
      * @return false if the stream exists or the journal cannot do this, which is the default; then nothing has changed
      */
-    default boolean start(StreamStart start) throws IOException {
+    default boolean start(String stream, int version, byte[] snapshot) throws IOException {
         return false;
     }
 

@@ -1,7 +1,6 @@
 package dev.thalweg.jvm.journal;
 
 import dev.thalweg.jvm.journal.Frame.Kind;
-import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
@@ -291,17 +290,17 @@ public final class FileJournal implements BlockingJournal {
     }
 
     @Override
-    public boolean start(StreamStart start) throws IOException {
+    public boolean start(String stream, int version, byte[] snapshot) throws IOException {
         requireWhole();
-        if (streams.containsKey(start.stream())) {
+        if (streams.containsKey(stream)) {
             return false;
         }
         try {
             Appender file = new Appender(channel, end);
-            Frame first = new Frame(Kind.START, start.stream(), start.version(), 1, 0);
-            Frame snapshot = new Frame(Kind.SAVE, start.stream(), start.version(), 0, start.snapshot().length);
+            Frame first = new Frame(Kind.START, stream, version, 1, 0);
+            Frame saved = new Frame(Kind.SAVE, stream, version, 0, snapshot.length);
             apply(first, file.append(first.with(new byte[0])));
-            apply(snapshot, file.append(snapshot.with(start.snapshot())));
+            apply(saved, file.append(saved.with(snapshot)));
             var _ = file.finish();
             channel.force(false);
             end = file.place();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.bytes.Utf8;
-import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
@@ -99,7 +98,7 @@ class FileJournalTest {
         Path file = folder.resolve("journal.1");
         String name = "secret näme";
         try (FileJournal journal = open(folder)) {
-            assertThat(journal.start(new StreamStart(name, 1, Utf8.encode("secret 0")))).isTrue();
+            assertThat(journal.start(name, 1, Utf8.encode("secret 0"))).isTrue();
             journal.write(List.of(append(name, "secret 1", "secret 2"), new JournalWrite.Truncate(name, 2),
                     new JournalWrite.Save(name, 2, Utf8.encode("secret 3"))));
             for (int i = 0; i < 30; i++) {

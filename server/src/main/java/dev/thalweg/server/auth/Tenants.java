@@ -3,6 +3,7 @@ package dev.thalweg.server.auth;
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.protocol.internal.TokenRules;
 import dev.thalweg.server.auth.internal.Authority;
+import dev.thalweg.server.auth.internal.TenantsAccess;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The tenants of a service and the keys that sign their tokens. A tenant can have two keys, so that one can be replaced
  * while tokens signed with the other remain valid.
  */
-public final class Tenants {
+public final class Tenants extends TenantsAccess.Owner {
     /** The tenant that Fluid's development client uses, with the key that client knows. */
     public static final String DEVELOPMENT_TENANT = "tinylicious";
     /** See {@link #DEVELOPMENT_TENANT}. */
@@ -69,13 +70,13 @@ public final class Tenants {
         return new Tenants(fixed, keys, authority);
     }
 
-    /** Returns these tenants with revocations. Not API. */
-    public Tenants withAuthority(Authority other) {
+    @Override
+    protected Tenants withAuthority(Authority other) {
         return new Tenants(fixed, others, other);
     }
 
-    /** Returns what stores the revocations, or null. Not API. */
-    public @Nullable Authority authority() {
+    @Override
+    protected @Nullable Authority authority() {
         return authority;
     }
 

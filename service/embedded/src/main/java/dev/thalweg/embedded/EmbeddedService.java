@@ -4,7 +4,7 @@ import dev.thalweg.embedded.internal.BucketSettings;
 import dev.thalweg.embedded.internal.ClusterAddress;
 import dev.thalweg.embedded.internal.ClusterTimes;
 import dev.thalweg.embedded.internal.EmbeddedNode;
-import dev.thalweg.embedded.internal.Registered;
+import dev.thalweg.embedded.internal.ServiceAccess;
 import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.Shutdown;
 import dev.thalweg.embedded.internal.Shutdown.Part;
@@ -22,6 +22,7 @@ import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.AttachmentStore;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.service.internal.retention.ServiceSummaries;
@@ -57,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  */
-public final class EmbeddedService implements AutoCloseable {
+public final class EmbeddedService extends ServiceAccess.Owner implements AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(EmbeddedService.class);
 
     private final String tenant;
@@ -84,7 +85,7 @@ public final class EmbeddedService implements AutoCloseable {
         this.observers = observers;
         this.shutdown = shutdown;
         shutdown.add(Part.PENDING_EDITS, () -> observers.drain(() -> clients.editsSent()
-                .handle((nothing, failure) -> true).thenCompose(answered -> server.editsReported())));
+                .handle((nothing, failure) -> true).thenCompose(answered -> ServerAccess.editsReported(server))));
     }
 
     /** Returns a builder, which needs a tenant and a place for the documents. */
@@ -228,12 +229,8 @@ public final class EmbeddedService implements AutoCloseable {
                 .filter(Objects::nonNull).toList();
     }
 
-    /**
-     * Tells the other nodes of a cluster which links this instance has. Not API.
-     *
-     * @return tells whether all nodes have the same ones. It may block
-     */
-    public BooleanSupplier announceLinks(String hash) {
+    @Override
+    protected BooleanSupplier announceLinks(String hash) {
         return node == null ? () -> true : node.announceLinks(hash);
     }
 
@@ -248,11 +245,11 @@ public final class EmbeddedService implements AutoCloseable {
      * @throws IllegalStateException if the service has no {@linkplain Builder#attachments(AttachmentStore) bucket}
      */
     public StoredAttachments attachments() {
-        return new StoredAttachments(server.replicas().store().managed(), externalBlobs());
+        return new StoredAttachments(ServerAccess.replicas(server).store().managed(), externalBlobs());
     }
 
     private ExternalBlobs externalBlobs() {
-        return server.replicas().store().externalBlobs();
+        return ServerAccess.replicas(server).store().externalBlobs();
     }
 
     /** Returns the server, which counts clients and documents, and deletes local-first documents. Do not close it. */
@@ -366,7 +363,7 @@ public final class EmbeddedService implements AutoCloseable {
     }
 
     /** The configuration of an embedded service. Not thread-safe. */
-    public static final class Builder {
+    public static final class Builder extends ServiceAccess.BuilderOwner {
         private static final int MIN_KEY_BYTES = 32;
         private static final int MAX_LISTENER_THREADS = 256;
 
@@ -654,9 +651,9 @@ public final class EmbeddedService implements AutoCloseable {
             return this;
         }
 
-        /** For the Spring Boot starter only; not part of the API. */
-        public Registered registered() {
-            return new Registered(rules.size());
+        @Override
+        protected boolean hasRules() {
+            return !rules.isEmpty();
         }
 
         /** Like {@link EmbeddedService#onEdit}, but from the start, so that the listener misses no edit. */

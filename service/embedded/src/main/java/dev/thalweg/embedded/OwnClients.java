@@ -4,6 +4,7 @@ import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.internal.AllTenants;
+import dev.thalweg.jvm.internal.ClientAccess;
 import dev.thalweg.jvm.internal.ForwardingService;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.ManagementRequest;
@@ -110,7 +111,7 @@ final class OwnClients implements AutoCloseable {
     /** Completes or fails when the service has answered the edits that the clients have made so far. */
     synchronized CompletableFuture<Void> editsSent() {
         return CompletableFuture.allOf(clients.stream().filter(client -> !client.isClosed())
-                .map(ThalwegClient::editsSent).toArray(CompletableFuture<?>[]::new));
+                .map(ClientAccess::editsSent).toArray(CompletableFuture<?>[]::new));
     }
 
     synchronized int count() {

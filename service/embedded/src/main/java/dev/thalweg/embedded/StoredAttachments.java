@@ -19,7 +19,7 @@ import java.util.function.IntConsumer;
  * meanwhile. The methods block, possibly for hours, and end when their thread is interrupted. After a failure, another call
  * does the remaining work. Call them on one instance only.
  */
-public final class StoredAttachments {
+public class StoredAttachments {
     private static final int PAGE = 1000;
 
     /**
@@ -44,8 +44,8 @@ public final class StoredAttachments {
     private final ManagedStore store;
     private final PostgresAttachments external;
 
-    /** Not API; see {@link EmbeddedService#attachments()}. */
-    public StoredAttachments(ManagedStore store, ExternalBlobs blobs) {
+    /** Applications call {@link EmbeddedService#attachments()} instead. */
+    protected StoredAttachments(ManagedStore store, ExternalBlobs blobs) {
         if (!(blobs instanceof PostgresAttachments ofDatabase) || !blobs.hasBucket()) {
             throw new IllegalStateException("the service has no bucket for attachments");
         }

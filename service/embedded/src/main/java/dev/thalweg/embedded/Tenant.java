@@ -10,6 +10,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.server.auth.internal.OpenConnections;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.http.history.UnusedAttachments;
 import dev.thalweg.server.internal.http.rest.AuditLog;
 import dev.thalweg.server.storage.ManagedStore;
@@ -116,7 +117,7 @@ public final class Tenant {
     public StorageUsage usage() {
         requireExisting();
         try {
-            ManagedStore.Usage usage = context.server().usage(id);
+            ManagedStore.Usage usage = ServerAccess.usage(context.server(), id);
             return new StorageUsage(usage.documents(), usage.bytes(), this::unusedAttachmentBytes);
         } catch (StoreException e) {
             throw TenantContext.unavailable("measure", id, e);
@@ -126,7 +127,7 @@ public final class Tenant {
     private long unusedAttachmentBytes() {
         requireExisting();
         try {
-            return UnusedAttachments.bytesOf(context.server().replicas(), context.parts().store(), id);
+            return UnusedAttachments.bytesOf(ServerAccess.replicas(context.server()), context.parts().store(), id);
         } catch (StoreException e) {
             throw TenantContext.unavailable("measure", id, e);
         }
@@ -138,7 +139,7 @@ public final class Tenant {
      * edits. The other instances of a cluster have had half a second for that.
      */
     public void suspend() {
-        OpenConnections connections = context.server().connections();
+        OpenConnections connections = ServerAccess.connections(context.server());
         List<OpenConnections.Entry> open = connections.withTokens(id);
         context.update("suspend", id, () -> requireExisting().with(State.SUSPENDED));
         TenantContext.attempt("disconnect the users of", id, () -> {
@@ -244,7 +245,7 @@ public final class Tenant {
         try {
             archive().read(zip, this::requireStored);
             // The quota has not counted these writes.
-            var _ = context.server().usage(id);
+            var _ = ServerAccess.usage(context.server(), id);
         } catch (StoreException | ProtocolException e) {
             throw new IOException("cannot import into the tenant '" + id + "': " + e.getMessage(), e);
         } catch (IllegalArgumentException e) {

@@ -12,6 +12,7 @@ import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.server.auth.internal.TenantIds;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -66,9 +67,9 @@ public final class ThalwegTenants {
 
     private void changed(String id) {
         StoredTenant stored = registry.find(id);
-        context.server().setQuota(id, stored == null ? Map.of() : stored.quota());
+        ServerAccess.setQuota(context.server(), id, stored == null ? Map.of() : stored.quota());
         if (stored != null && stored.state() != State.ACTIVE) {
-            context.server().connections().checkKeys();
+            ServerAccess.connections(context.server()).checkKeys();
         }
         Tenant known = tenants.get(id);
         if (known != null && known.isDeleted()) {

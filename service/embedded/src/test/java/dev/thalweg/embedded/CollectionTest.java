@@ -21,6 +21,7 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedArrayNode;
 import dev.thalweg.schema.TypedTree;
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.storage.internal.Blobs;
@@ -192,7 +193,7 @@ class CollectionTest {
             report.connect();
             assertThat(next(rejected).reason()).contains("refers to " + deleted.path());
 
-            ManagedStore store = service.server().replicas().store().managed();
+            ManagedStore store = ServerAccess.replicas(service.server()).store().managed();
             DocumentKey key = new DocumentKey("acme", "report");
             await().until(() -> store.deleteObjects(key, List.of(Blobs.id(new byte[] {3})),
                     Set.copyOf(store.commits(key))));

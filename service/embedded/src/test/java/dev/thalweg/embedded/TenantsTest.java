@@ -22,6 +22,7 @@ import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -301,7 +302,7 @@ class TenantsTest {
 
                 north.suspend();
 
-                assertThat(service.server().connections().withTokens("north")).isEmpty();
+                assertThat(ServerAccess.connections(service.server()).withTokens("north")).isEmpty();
                 assertThat(get(north.client().read("plan", SharedMap::keys))).containsExactly("slow");
                 type(notes, ">");
                 assertThat(text(notes)).isEqualTo(">tide");

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.http.route.SocketPath;
 import dev.thalweg.service.ServiceRoutes;
 import dev.thalweg.testkit.async.Futures;
@@ -56,7 +57,8 @@ class AccessTableTest {
         declared = new TreeSet<>(List.of("POLLING " + SocketPath.SOCKET_IO.path(), "RELAY " + SocketPath.SYNC.path()));
         ServiceRoutes.declared(folder).forEach(route -> declared.add(route.label()));
         Stream.concat(Stream.of(SocketPath.values()).map(SocketPath::path),
-                node.settings.socketEndpoints().keySet().stream()).forEach(path -> declared.add("SOCKET " + path));
+                ServerExtensions.of(node.settings).sockets().keySet().stream())
+                        .forEach(path -> declared.add("SOCKET " + path));
         shared = new World();
         try (ThalwegClient client = shared.tenant.client(shared.session("creator"))) {
             Futures.get(client.open(PLAN));

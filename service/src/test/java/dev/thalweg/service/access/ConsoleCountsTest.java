@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.journal.JournalWrite;
 import dev.thalweg.replication.Journal;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.service.internal.postgres.TestDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ class ConsoleCountsTest {
 
         assertThat(usage.get("documents")).isEqualTo(JsonValue.of(301));
         assertThat(usage.integer("bytes", 0, Integer.MAX_VALUE)).isBetween(900_000, 950_000);
-        assertThat(node.server.usage(tenant.id).documents()).isOne();
+        assertThat(ServerAccess.usage(node.server, tenant.id).documents()).isOne();
     }
 
     @Test

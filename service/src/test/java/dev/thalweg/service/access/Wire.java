@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.sync.internal.Relay;
 import dev.thalweg.testkit.async.Futures;
 import dev.thalweg.testkit.async.SocketListener;
@@ -107,7 +108,8 @@ final class Wire implements AutoCloseable {
         if (response.startsWith(CLOSED)) {
             return response.substring(CLOSED.length());
         }
-        TokenClaims joined = node.server.connections().list().stream().filter(entry -> entry.id().equals(peer))
+        TokenClaims joined = ServerAccess.connections(node.server).list().stream()
+                .filter(entry -> entry.id().equals(peer))
                 .findAny().orElseThrow().claims();
         return !joined.tenantId().equals(tenant) || !joined.documentId().equals(document) ? "own"
                 : response.contains("\"writes\":true") ? "write" : "read";

@@ -15,6 +15,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerException;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.AttachmentStore;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.internal.ServerStore;
@@ -109,7 +110,7 @@ final class BucketService implements AutoCloseable {
     }
 
     ManagedStore store() {
-        return service.server().replicas().store().managed();
+        return ServerAccess.replicas(service.server()).store().managed();
     }
 
     String sql(String statement) throws SQLException {

@@ -5,12 +5,12 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.richtext.RichTextChanges;
 
 /** Writes the HTML of changes for the route of a service. */
-public final class ChangesWriter implements TextChanges.Writer {
+public final class ChangesWriter extends RichTextChanges implements TextChanges.Writer {
     /** Called by {@link java.util.ServiceLoader}. */
     public ChangesWriter() {}
 
     @Override
     public String toHtml(TextChanges changes) throws ProtocolException {
-        return RichTextChanges.toHtml(changes);
+        return htmlOf(changes);
     }
 }

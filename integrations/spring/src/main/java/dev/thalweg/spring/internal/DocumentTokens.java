@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.jvm.internal.IssuerClaim;
+import dev.thalweg.jvm.internal.LoginTokens;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.protocol.Scopes;
@@ -162,7 +163,7 @@ public final class DocumentTokens {
             TokenIssuer signer = sessionTimeout != null && sessionTimeout.compareTo(lifetime) < 0
                     && BearerTokens.expiry(requireLogin(user)) == null
                             ? grant.signer().withLifetime(sessionTimeout) : grant.signer();
-            String token = signer.sign(documentId, grant.user(), scopes,
+            String token = LoginTokens.sign(signer, documentId, grant.user(), scopes,
                     Objects.requireNonNullElse(logins.of(grant), IssuerClaim.NONE));
             issued.increment();
             return token;

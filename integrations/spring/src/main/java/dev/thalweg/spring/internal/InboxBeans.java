@@ -4,6 +4,7 @@ import dev.thalweg.embedded.ThalwegTenants;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.spring.Inbox;
 import dev.thalweg.spring.Notifier;
+import dev.thalweg.spring.internal.inbox.InboxDefinition;
 import dev.thalweg.spring.internal.inbox.NoticeSender;
 import dev.thalweg.spring.internal.inbox.RunningInbox;
 import java.time.InstantSource;
@@ -31,7 +32,7 @@ public final class InboxBeans {
                     "Add spring-boot-starter-jdbc and a database. Mark one of several data sources as @Primary.");
         }
         ThalwegTenants all = tenants.getIfAvailable();
-        return new RunningInbox(inbox.definition(), source,
+        return new RunningInbox(InboxDefinition.of(inbox), source,
                 new RunningInbox.Starter(tokens, properties.tenant(), properties.user(),
                         id -> all == null ? service.client() : all.get(id).client(), ServiceLifecycle.PHASE + 1,
                         EntityManagers.openInView(context)),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -51,7 +52,7 @@ final class PageContents {
                     service.tenant());
             // The token's request creates a missing document. Only the creator learns which of its texts are editable.
             if (service.address().startsWith("https:")
-                    || service.server().replicas().store().ref(new DocumentKey(tenant, documentId),
+                    || ServerAccess.replicas(service.server()).store().ref(new DocumentKey(tenant, documentId),
                             documentId) == null) {
                 return null;
             }
@@ -74,7 +75,7 @@ final class PageContents {
                 "Basic " + base64(tenant + ":" + grant.signer().sign(documentId, grant.user(), grant.scopes())));
         headers.put("accept-encoding", Objects.requireNonNullElse(request.getHeader("accept-encoding"), "identity"));
         ForwardedRequest forwarded = new ForwardedRequest(request);
-        if (!service.server().accept(forwarded.channel())) {
+        if (!ServerAccess.accept(service.server(), forwarded.channel())) {
             return null;
         }
         ForwardedRequest.Response response;

@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.internal.IssuerClaim;
 import dev.thalweg.server.auth.internal.LocaleScope;
 import dev.thalweg.spring.RowLink;
+import dev.thalweg.spring.internal.rows.LinkDefinition;
 import dev.thalweg.spring.internal.rows.LinkedScope;
 import jakarta.servlet.http.HttpSession;
 import java.net.URI;
@@ -114,7 +115,7 @@ public final class PageRoutes {
 
     private List<String> linkedScopes(String documentId, String parts) throws DocumentTokens.Refusal {
         if (parts.equals(LinkedScope.OWN)) {
-            return links.stream().map(RowLink::definition).filter(link -> documentId.startsWith(link.prefix))
+            return links.stream().map(LinkDefinition::of).filter(link -> documentId.startsWith(link.prefix))
                     .map(link -> LinkedScope.of(link).scope()).toList();
         }
         try {

@@ -29,7 +29,7 @@ final class SchemaRoute implements PageFeature {
     private final Map<String, JsonObject> descriptions = new ConcurrentHashMap<>();
 
     SchemaRoute(List<RowLink> links, DocumentTokens tokens) {
-        this.links = links.stream().map(RowLink::definition).toList();
+        this.links = links.stream().map(LinkDefinition::of).toList();
         this.tokens = tokens;
     }
 

@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.embedded.ThalwegTenants;
+import dev.thalweg.embedded.internal.ServiceAccess;
 import dev.thalweg.jackson.ThalwegJackson2Module;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.ThalwegClient;
@@ -142,7 +143,7 @@ public final class ServiceBeans {
             // It may need files or settings that exist only where the service is embedded.
             LogFactory.getLog(ServiceBeans.class).debug("A customizer of the unused embedded service has failed", e);
         }
-        return probe.registered().rules() > 0;
+        return ServiceAccess.hasRules(probe);
     }
 
     private static SetupException ignoredRules(String which) {

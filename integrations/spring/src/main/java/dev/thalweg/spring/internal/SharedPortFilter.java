@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal;
 
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.internal.ServerAccess;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -80,7 +81,7 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
     private void forward(HttpServletRequest request, HttpServletResponse response, String target, boolean upgrade)
             throws IOException, ServletException {
         ForwardedRequest forwarded = new ForwardedRequest(request);
-        if (!service.get().embedded().server().accept(forwarded.channel())) {
+        if (!ServerAccess.accept(service.get().embedded().server(), forwarded.channel())) {
             unavailable(response);
             return;
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.TenantResolver;
@@ -110,7 +111,7 @@ class LostRowsOfTenantsTest {
                     assertThat(link.forTenant("west").prepare(1)).isEmpty();
                 }
             }
-            var store = application.getBean(EmbeddedService.class).server().replicas().store().managed();
+            var store = ServerAccess.replicas(application.getBean(EmbeddedService.class).server()).store().managed();
             assertThat(store.documents(null, 100)).map(key -> key.toString().replaceFirst("#\\d+", ""))
                     .containsExactlyInAnyOrder("north/memo-1", "north/ticket-1", "north/thalweg#lost:memo-1",
                             "north/thalweg#lost:ticket-1", "south/memo-1", "south/ticket-1");

@@ -14,6 +14,7 @@ import dev.thalweg.schema.TypedTree;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.rows.HotelApplication;
+import dev.thalweg.spring.internal.rows.LinkDefinition;
 import dev.thalweg.spring.internal.rows.LinkThreads;
 import dev.thalweg.spring.internal.rows.LinkedTables;
 import dev.thalweg.spring.internal.rows.model.Row;
@@ -158,7 +159,7 @@ class HiddenDataTest {
     }
 
     private static LinkedTables start(RowLink link) {
-        return new LinkedTables(link.definition(), application, THREADS, 60_000);
+        return new LinkedTables(LinkDefinition.of(link), application, THREADS, 60_000);
     }
 
     /* Returns the keys in the one list of the box, or else those of the roots. */
@@ -166,7 +167,7 @@ class HiddenDataTest {
         List<Row> roots = List.copyOf(start(link)
                 .load(List.of(new DocumentKey("acme", "row-1"), new DocumentKey("acme", "row-2"))).values());
         Row first = roots.getFirst();
-        Stream<?> keys = link.definition().record == Named.class ? roots.stream().map(Row::key)
+        Stream<?> keys = LinkDefinition.of(link).record == Named.class ? roots.stream().map(Row::key)
                 : first.table.children.isEmpty() ? first.elements(first.table.columns.getFirst()).stream()
                         : first.all().skip(1).map(Row::key);
         return keys.map(Object::toString).sorted().toList();
@@ -269,7 +270,7 @@ class HiddenDataTest {
                 "spring.jpa.hibernate.ddl-auto=none",
                 "spring.jpa.properties.hibernate.session_factory.interceptor=" + Masking.class.getName())) {
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> new LinkedTables(link.definition(), masking, THREADS, 60_000))
+                    .isThrownBy(() -> new LinkedTables(LinkDefinition.of(link), masking, THREADS, 60_000))
                     .withMessageEndingWith("allowBypassing(\"Masking.onLoad\")");
         }
     }

@@ -20,6 +20,7 @@ import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedTree;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
@@ -180,7 +181,7 @@ class LostRowsTest {
         sql = new JdbcTemplate(application.getBean(DataSource.class));
         service = application.getBean(EmbeddedService.class);
         backend = application.getBean(ThalwegClient.class);
-        store = service.server().replicas().store().managed();
+        store = ServerAccess.replicas(service.server()).store().managed();
         clients = application.getBean("clients", RowLink.class);
         bids = application.getBean("bids", RowLink.class);
     }
@@ -335,7 +336,7 @@ class LostRowsTest {
     @Test
     void aStandbyCommitsTheRowAndMovesTheDocumentWhenItHasTakenOver(CapturedOutput log) throws StoreException {
         loseBid();
-        service.server().standBy(true);
+        ServerAccess.standBy(service.server(), true);
         try {
             persist(new Bid());
             soon().until(() -> log.getAll().contains("acme/bid-1 may show the comments and the history of a lost row"));
@@ -343,7 +344,7 @@ class LostRowsTest {
             assertThatThrownBy(() -> bids.prepare(1)).isInstanceOf(ServiceException.class);
             assertThat(ids(LOST)).isEmpty();
         } finally {
-            service.server().standBy(false);
+            ServerAccess.standBy(service.server(), false);
         }
         assertThat(history(bids.prepare(1).orElseThrow())).doesNotContain("Secret");
     }

@@ -14,6 +14,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.jvm.comments.Target;
 import dev.thalweg.jvm.internal.LoginId;
+import dev.thalweg.jvm.internal.LoginTokens;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.spring.RowLink;
@@ -142,7 +143,7 @@ class ReleasedRebuildTest {
     }
 
     private HttpResponse<String> latestSummary(String session) throws Exception {
-        String token = new TokenIssuer("depot", Depot.KEY).sign("article-viewed",
+        String token = LoginTokens.sign(new TokenIssuer("depot", Depot.KEY), "article-viewed",
                 JsonObject.of("id", JsonValue.of("ada")), Scopes.ALL, new LoginId(session));
         URI address = URI.create(application.context().getBean(EmbeddedService.class).address())
                 .resolve("/repos/depot/commits?count=1&sha=article-viewed");

@@ -22,6 +22,7 @@ import dev.thalweg.jvm.StoredEdit;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.RowLink;
+import dev.thalweg.spring.internal.rows.LinkDefinition;
 import dev.thalweg.spring.internal.rows.LinkModule;
 import dev.thalweg.spring.restores.Practice.Page;
 import dev.thalweg.spring.test.TestClients;
@@ -399,7 +400,7 @@ class RestoredClientTest {
 
     @Test
     void pagesLearnWhichRemovalsAreForGood() {
-        assertThat(LinkModule.json(application.getBean(RowLink.class).definition()).toJson())
+        assertThat(LinkModule.json(LinkDefinition.of(application.getBean(RowLink.class))).toJson())
                 .contains("\"irreversible\":[\"scans\"]");
     }
 

@@ -15,6 +15,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.rows.Edits;
+import dev.thalweg.spring.internal.rows.LinkDefinition;
 import dev.thalweg.spring.internal.rows.LinkedScope;
 import dev.thalweg.spring.rollouts.Release.Column;
 import dev.thalweg.spring.rollouts.Release.Use;
@@ -130,7 +131,7 @@ class RandomRolloutsTest {
     /* The tag keeps naming the parts that its own release links. */
     private static String token(String id, RowLink link) {
         return new TokenIssuer("acme", Installation.KEY).sign(id, JsonObject.of("id", JsonValue.of("ada")),
-                List.of(Scopes.READ, Scopes.WRITE, LinkedScope.of(link.definition()).scope()));
+                List.of(Scopes.READ, Scopes.WRITE, LinkedScope.of(LinkDefinition.of(link)).scope()));
     }
 
     private final class Scenario {

@@ -4,6 +4,7 @@ import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
@@ -162,7 +163,7 @@ class Registry {
         @GetMapping("/stored")
         @ResponseBody
         String storedBytes() throws StoreException {
-            return String.valueOf(service.server().usage(service.tenant()).bytes());
+            return String.valueOf(ServerAccess.usage(service.server(), service.tenant()).bytes());
         }
     }
 

@@ -20,6 +20,7 @@ import dev.thalweg.sync.internal.TextReplica;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,13 +69,13 @@ public interface LocalContents<T, C> {
     static LocalContents<Tables, List<RowChange>> tables(String agent) {
         TableReplica replica = new TableReplica(agent);
         TableEditor editor = new TableEditor(replica.document());
-        return new Edited<>(replica, editor, new Tables(editor));
+        return new Edited<>(replica, editor, new OpenTables(editor, UnaryOperator.identity()));
     }
 
     static <E> LocalContents<TypedList<E>, List<ListChange>> list(String agent, Codec<E> codec) {
         ListReplica replica = new ListReplica(agent);
         ListEditor editor = new ListEditor(replica.document());
-        return new Edited<>(replica, editor, new TypedList<>(editor, codec));
+        return new Edited<>(replica, editor, new OpenList<>(editor, codec));
     }
 
     private static Runnable check(Runnable requireThread, BooleanSupplier allowsEdits) {

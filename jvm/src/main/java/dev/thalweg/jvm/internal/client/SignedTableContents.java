@@ -50,7 +50,7 @@ final class SignedTableContents implements LocalContents<Tables, List<SignedItem
         replica.alerted = alert -> LOG.log(System.Logger.Level.WARNING, "Signed document {0}, entry {1} of {2}: {3}",
                 name, alert.digest(), alert.author(), alert.detail());
         editor = contents.editor();
-        tables = new Tables(editor, replica::author);
+        tables = new OpenTables(editor, replica::author);
     }
 
     @Override

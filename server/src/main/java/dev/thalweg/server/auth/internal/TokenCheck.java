@@ -45,7 +45,7 @@ public final class TokenCheck {
         this.clock = clock;
         this.refused = refused;
         rules = new TokenRules(Jws::parse, tenants::keys);
-        Authority authority = tenants.authority();
+        Authority authority = TenantsAccess.authority(tenants);
         revocations = authority == null ? new Revocations(clock) : authority.revocations();
     }
 

@@ -12,6 +12,7 @@ import dev.thalweg.server.internal.session.DocumentConnection;
 import dev.thalweg.wire.internal.ClientEvent;
 import dev.thalweg.wire.internal.SessionStep;
 import dev.thalweg.wire.internal.SocketIoServerSession;
+import dev.thalweg.wire.internal.SocketIoTiming;
 import io.vertx.core.http.ServerWebSocket;
 import java.util.List;
 import java.util.UUID;
@@ -38,7 +39,9 @@ final class ClientSocket {
         ResourceLimits limits = context.limits();
         opened = DocumentClient.now();
         peer = peers.apply(this::end);
-        session = new SocketIoServerSession(sid, limits.timing(), opened);
+        SocketIoTiming timing = new SocketIoTiming(limits.getInt(Limit.PING_INTERVAL),
+                limits.getInt(Limit.PING_TIMEOUT), limits.getInt(Limit.MAX_FRAME));
+        session = new SocketIoServerSession(sid, timing, opened);
         document = new DocumentClient(context, peer);
         context.open().incrementAndGet();
     }

@@ -7,8 +7,10 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.auth.internal.OpenConnections;
+import dev.thalweg.server.auth.internal.TenantsAccess;
 import dev.thalweg.server.auth.internal.TokenCheck;
 import dev.thalweg.server.internal.FatalErrors;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.http.connection.Certificates;
 import dev.thalweg.server.internal.http.connection.Connection;
 import dev.thalweg.server.internal.http.connection.Connections;
@@ -99,7 +101,7 @@ public final class Listener {
         options = settings.options();
         briefHealth = settings.briefHealth();
         this.store = store;
-        this.sync = settings.localFirst().apply(sync);
+        this.sync = ServerExtensions.of(settings).localFirst().apply(sync);
         this.clock = clock;
         ResourceLimits limits = settings.limits();
         Budgets budgets = new Budgets(limits, committer.usage().limits().withSettings(limits),
@@ -113,15 +115,15 @@ public final class Listener {
         RestAccess access = new RestAccess(tokens);
         polling = new Polling(socketContext);
         int count = limits.getInt(Limit.REQUEST_THREADS);
-        sockets = settings.socketEndpoints();
+        sockets = ServerExtensions.of(settings).sockets();
         front = new HttpFront(budgets, new Origins(settings.origins()), access, polling, sockets,
                 new RestRoutes(store, committer, access, stored, settings.leveeResponses(),
-                        options.tenants().authority(), BodyReader.maxAttachment(budgets)),
+                        TenantsAccess.authority(options.tenants()), BodyReader.maxAttachment(budgets)),
                 new SyncRoutes(this.sync, access, limits.getInt(Limit.ANSWER_TIME)), options.endpoints(),
                 new HttpEndpoints(settings.endpoints()), new StaticPages(options.pages()),
                 new HealthRoute(this::health),
                 new TenantExecutor(threads, count, (int) budgets.part(count)), endpoints, fatal);
-        EventLoops given = settings.eventLoops();
+        EventLoops given = ServerExtensions.of(settings).eventLoops();
         ownsLoops = given == null;
         loops = given == null ? new EventLoops(options.eventLoops()) : given;
         loops.vertx().exceptionHandler(failure -> {

@@ -2,6 +2,7 @@ package dev.thalweg.embedded.internal;
 
 import dev.thalweg.embedded.internal.Shutdown.Part;
 import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.StartFailure;
 import dev.thalweg.server.internal.http.EventLoops;
 import dev.thalweg.service.internal.cluster.ClusterOptions;
@@ -40,7 +41,7 @@ public final class EmbeddedNode {
         this.times = times;
         this.database = database;
         this.shutdown = shutdown;
-        EventLoops given = settings.eventLoops();
+        EventLoops given = ServerExtensions.of(settings).eventLoops();
         loops = given == null ? new EventLoops(settings.options().eventLoops()) : given;
         if (given == null) {
             shutdown.add(Part.EVENT_LOOPS, loops);
@@ -78,7 +79,7 @@ public final class EmbeddedNode {
 
     /** Returns settings with which a server serves the documents of all nodes. */
     public ServerSettings addTo(ServerSettings settings) {
-        return settings.withEventLoops(loops).withDocuments(cluster::host).withLocalFirst(cluster::localFirst);
+        return ServerExtensions.inCluster(settings, loops, cluster::host, cluster::localFirst);
     }
 
     /** Joins the other nodes, or creates the cluster. Called when the server has started. Blocks. */

@@ -3,6 +3,7 @@ package dev.thalweg.embedded.internal;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.TokenError;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.internal.retention.Deleted;
 import dev.thalweg.service.internal.retention.ServiceSummaries;
@@ -60,8 +61,8 @@ public final class ServiceMeters implements ServerMonitor {
     public void observe(ThalwegServer server) {
         gauge("thalweg.clients", server, ThalwegServer::clients);
         gauge("thalweg.documents", server, ThalwegServer::documents);
-        gauge("thalweg.replicas", server, started -> started.replicas().count());
-        gauge("thalweg.replica.bytes", server, started -> (double) started.replicas().bytes());
+        gauge("thalweg.replicas", server, started -> ServerAccess.replicas(started).count());
+        gauge("thalweg.replica.bytes", server, started -> (double) ServerAccess.replicas(started).bytes());
         gauge("thalweg.localfirst.documents", server, started -> started.syncDocuments().size());
         gauge("thalweg.certificate.expires", server, ThalwegServer::certificateExpires);
         gauge("thalweg.store.full", server, started -> started.full() == null ? 0 : 1);

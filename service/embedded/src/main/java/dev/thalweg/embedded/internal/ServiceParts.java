@@ -15,6 +15,8 @@ import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.auth.internal.SharedJournal;
+import dev.thalweg.server.internal.ServerAccess;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.MemoryStore;
@@ -165,14 +167,15 @@ public final class ServiceParts {
      */
     public ThalwegServer start(ServerSettings settings, @Nullable Duration retention, Consumer<Deleted> deleted)
             throws ServerException {
-        ThalwegServer server = ThalwegServer.start(settings, store, this::openJournal, prepared -> {
+        ServerSettings guarded = ServerExtensions.withPrepare(settings, prepared -> {
             if (lease != null) {
                 lease.guard(new Guarded(prepared));
             }
         });
+        ThalwegServer server = ThalwegServer.start(guarded, store, this::openJournal);
         shutdown.add(Part.SERVER, server);
         if (retention != null) {
-            server.replicas().summaries().deleteHistory();
+            ServerAccess.replicas(server).summaries().deleteHistory();
             shutdown.add(Part.RETENTION, Retention.start(store, retention, System::currentTimeMillis, deleted));
         }
         if (collectAfter != null) {
@@ -185,12 +188,12 @@ public final class ServiceParts {
     private record Guarded(ThalwegServer server) implements DocumentLease.Service {
         @Override
         public CompletableFuture<?> standBy(boolean waits) {
-            return server.standBy(waits);
+            return ServerAccess.standBy(server, waits);
         }
 
         @Override
         public Duration idleTime() {
-            return server.connections().idleTime();
+            return ServerAccess.connections(server).idleTime();
         }
     }
 }

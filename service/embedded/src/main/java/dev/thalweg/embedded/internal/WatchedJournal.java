@@ -2,7 +2,6 @@ package dev.thalweg.embedded.internal;
 
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
-import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.server.storage.internal.WriteHealth;
@@ -35,8 +34,8 @@ record WatchedJournal(BlockingJournal journal, WriteHealth health) implements Bl
     }
 
     @Override
-    public boolean start(StreamStart start) throws IOException {
-        return doubting(() -> journal.start(start));
+    public boolean start(String stream, int version, byte[] snapshot) throws IOException {
+        return doubting(() -> journal.start(stream, version, snapshot));
     }
 
     @Override

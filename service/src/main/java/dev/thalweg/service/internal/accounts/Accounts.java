@@ -3,6 +3,7 @@ package dev.thalweg.service.internal.accounts;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.auth.Tenants;
+import dev.thalweg.server.auth.internal.TenantsAccess;
 import dev.thalweg.server.auth.internal.TokenCheck;
 import dev.thalweg.server.http.HttpEndpoint;
 import dev.thalweg.server.storage.DocumentKey;
@@ -98,7 +99,7 @@ public final class Accounts implements AutoCloseable {
      */
     public ServerSettings addTo(ServerSettings settings, Map<String, TenantEndpoint> endpoints) {
         Tenants fixed = settings.options().tenants();
-        Tenants all = fixed.withLookup(tenants).withAuthority(authority);
+        Tenants all = TenantsAccess.withAuthority(fixed.withLookup(tenants), authority);
         return settings.withOptions(settings.options().withTenants(all)).withEndpoint(PATH, endpoint(all, endpoints));
     }
 

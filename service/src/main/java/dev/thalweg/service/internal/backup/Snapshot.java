@@ -5,9 +5,9 @@ import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.journals.SqlJournal;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.server.storage.ManagedStore;
-import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ReadOnlySqlite;
+import dev.thalweg.server.storage.internal.sqlite.SqliteDocuments;
 import dev.thalweg.service.internal.copy.AccountTables;
 import dev.thalweg.service.internal.copy.JournalSnapshot;
 import dev.thalweg.service.internal.postgres.PostgresDatabase;
@@ -97,7 +97,7 @@ public final class Snapshot implements AutoCloseable {
         DataFolder.requireUsed(data);
         folder = data;
         stopped = manifest != null || !ReadOnlySqlite.hasWriteAheadLog(data.resolve(DataFolder.DOCUMENTS));
-        return closedLater(SqliteStore.snapshot(sqlite(data.resolve(DataFolder.DOCUMENTS))));
+        return closedLater(SqliteDocuments.snapshot(sqlite(data.resolve(DataFolder.DOCUMENTS))));
     }
 
     private ReadOnlySqlite sqlite(Path file) throws IOException, StoreException {

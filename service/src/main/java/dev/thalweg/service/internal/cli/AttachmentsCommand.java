@@ -2,6 +2,7 @@ package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.embedded.StoredAttachments;
 import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.ServiceAccess;
 import dev.thalweg.embedded.internal.Storage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ServerStore;
@@ -47,7 +48,8 @@ final class AttachmentsCommand extends AdminCommand {
         }
         try (Storage storage = Storage.existing(place)) {
             AuditArguments.record("attachments " + action, Map.of("store", place.toString()));
-            chosen.run(new StoredAttachments(storage.documents(), ServerStore.of(storage.documents()).externalBlobs()));
+            chosen.run(ServiceAccess.attachments(storage.documents(),
+                    ServerStore.of(storage.documents()).externalBlobs()));
         }
         return report.status();
     }

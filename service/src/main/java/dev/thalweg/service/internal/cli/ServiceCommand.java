@@ -13,6 +13,7 @@ import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.Tenants;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.cli.ServiceOptions;
 import dev.thalweg.server.internal.http.EventLoops;
 import dev.thalweg.server.storage.StoreException;
@@ -223,7 +224,7 @@ public final class ServiceCommand {
                 node = ServiceCluster.start(nodes, cluster.options(), loops.next());
                 shutdown.add(Part.CLUSTER, node);
                 metrics.observe(node);
-                settings = settings.withEventLoops(loops).withDocuments(node::host).withLocalFirst(node::localFirst);
+                settings = ServerExtensions.inCluster(settings, loops, node::host, node::localFirst);
             }
             Storage storage = options.memory() ? null
                     : postgres == null || database == null ? Storage.folder(options.folder())

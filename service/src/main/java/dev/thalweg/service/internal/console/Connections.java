@@ -11,6 +11,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.OpenConnections.Entry;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.internal.accounts.AccountException;
 import java.sql.SQLException;
@@ -85,7 +86,7 @@ final class Connections {
 
     private Stream<Entry> open() {
         ThalwegServer started = server;
-        return started == null ? Stream.empty() : started.connections().list().stream();
+        return started == null ? Stream.empty() : ServerAccess.connections(started).list().stream();
     }
 
     /** Closes a connection, or throws if no node has it. */

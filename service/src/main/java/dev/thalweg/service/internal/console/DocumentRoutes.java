@@ -14,6 +14,7 @@ import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.http.history.History;
 import dev.thalweg.server.internal.http.rest.Refusal;
 import dev.thalweg.server.internal.http.route.RouteTable;
@@ -167,7 +168,7 @@ final class DocumentRoutes {
                 arguments.put(name, ConsoleRoutes.number(call.request(), name, 0));
             }
         }
-        History history = running().history();
+        History history = ServerAccess.history(running());
         TokenClaims reader = new TokenClaims(key.documentId(), key.tenantId(), List.of(Scopes.READ), JsonObject.EMPTY,
                 0,
                 1);

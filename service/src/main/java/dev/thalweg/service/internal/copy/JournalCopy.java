@@ -2,7 +2,6 @@ package dev.thalweg.service.internal.copy;
 
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
-import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.StreamExtent;
@@ -63,7 +62,7 @@ public final class JournalCopy {
             return;
         }
         if (snapshot instanceof JournalEntry.Intact intact && intact.version() == extent.truncated()
-                && existing.version() == 0 && target.start(new StreamStart(stream, intact.version(), intact.bytes()))) {
+                && existing.version() == 0 && target.start(stream, intact.version(), intact.bytes())) {
             copyRecords(stream, extent.truncated(), extent.version());
         } else {
             skip(stream, existing.version(), extent.truncated());

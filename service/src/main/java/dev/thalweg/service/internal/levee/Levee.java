@@ -1,6 +1,7 @@
 package dev.thalweg.service.internal.levee;
 
 import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.http.EndpointSocket;
 import dev.thalweg.server.internal.http.SocketEndpoint;
 import java.util.Map;
@@ -18,7 +19,7 @@ public final class Levee {
      * tenants.
      */
     public static ServerSettings addTo(ServerSettings settings) {
-        return settings.withSocketEndpoint(PATH, new Sockets()).withBriefHealth();
+        return ServerExtensions.withSocketEndpoint(settings, PATH, new Sockets()).withBriefHealth();
     }
 
     private static final class Sockets implements SocketEndpoint {

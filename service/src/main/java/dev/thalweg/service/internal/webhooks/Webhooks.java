@@ -3,6 +3,7 @@ package dev.thalweg.service.internal.webhooks;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.sync.SyncHost;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.service.internal.accounts.Database;
@@ -108,8 +109,9 @@ public final class Webhooks implements AutoCloseable {
      * reported before a crash.
      */
     public ServerSettings addTo(ServerSettings settings) {
-        return settings.withMonitor(ServerMonitor.of(List.of(settings.monitor(), monitor()))).withLocalFirst(local -> {
-            SyncHost host = settings.localFirst().apply(local);
+        return ServerExtensions.withLocalFirst(
+                settings.withMonitor(ServerMonitor.of(List.of(settings.monitor(), monitor()))), local -> {
+            SyncHost host = ServerExtensions.of(settings).localFirst().apply(local);
             localFirst.use(host);
             changed();
             return host;

@@ -19,6 +19,7 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.http.EventLoops;
 import dev.thalweg.service.internal.levee.Levee;
 import dev.thalweg.service.internal.levee.WatershedClient;
@@ -63,8 +64,8 @@ class ServiceClusterTest {
             cluster = ServiceCluster.start(ClusterSettings.of(host + ":" + ChildProcess.freePort(), List.of()), PATIENT,
                     loops.next());
             ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0));
-            server = ThalwegServer.start(Levee.addTo(settings)
-                    .withEventLoops(loops).withDocuments(cluster::host).withLocalFirst(cluster::localFirst)
+            server = ThalwegServer.start(
+                    ServerExtensions.inCluster(Levee.addTo(settings), loops, cluster::host, cluster::localFirst)
                     .withMonitor(new ServerMonitor() {
                         @Override
                         public void edited(DocumentEdited edited) {

@@ -7,7 +7,6 @@ import dev.thalweg.journals.SqlJournal;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.jvm.journal.FileJournal;
 import dev.thalweg.jvm.journal.JournalWrite;
-import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.SqliteStore;
@@ -151,12 +150,12 @@ class CopyTest {
         try (FileJournal source = files(directory.resolve("a"));
                 SqlJournal tables = SqlJournal.sqlite(directory.resolve("b"));
                 FileJournal target = files(directory.resolve("c"))) {
-            assertThat(source.start(new StreamStart("t/s", 1_000_000, new byte[] {9}))).isTrue();
+            assertThat(source.start("t/s", 1_000_000, new byte[] {9})).isTrue();
             source.write(List.of(new JournalWrite.Append("t/s", 1_000_000, List.of(new byte[] {1}))));
             new JournalCopy(source, tables, new Recorder()).run();
             new JournalCopy(tables, target, new Recorder()).run();
-            assertThat(tables.start(new StreamStart("t/s", 5, new byte[] {8}))).isFalse();
-            assertThat(target.start(new StreamStart("t/s", 5, new byte[] {8}))).isFalse();
+            assertThat(tables.start("t/s", 5, new byte[] {8})).isFalse();
+            assertThat(target.start("t/s", 5, new byte[] {8})).isFalse();
             expected = contents(source);
         }
         assertThat(Files.size(directory.resolve("b"))).isLessThan(100_000);
@@ -170,7 +169,7 @@ class CopyTest {
     void neverOverwritesALocalFirstDocumentOfAnotherService() throws Exception {
         try (FileJournal source = files(directory.resolve("a")); FileJournal target = files(directory.resolve("b"))) {
             source.write(List.of(new JournalWrite.Append("service-id", 0, List.of(new byte[] {'a'}))));
-            source.start(new StreamStart("t/s", 1000, new byte[] {9}));
+            source.start("t/s", 1000, new byte[] {9});
             target.write(List.of(new JournalWrite.Append("service-id", 0, List.of(new byte[] {'b'})),
                     new JournalWrite.Append("t/s", 0, List.of(new byte[] {1}))));
             List<String> before = contents(target);

@@ -9,6 +9,7 @@ import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -44,7 +45,7 @@ class DocumentLeaseTest {
     }
 
     private static void assertWaits(EmbeddedService service) {
-        assertThatThrownBy(() -> get(service.server().run(PLAN, document -> true)))
+        assertThatThrownBy(() -> get(ServerAccess.run(service.server(), PLAN, document -> true)))
                 .hasMessageContaining("Another instance");
         assertThatThrownBy(() -> get(service.server().deleteLocalFirst(PLAN))).hasMessageContaining("Another instance");
         await().atMost(LIMIT).until(() -> service.server().documents() == 0);

@@ -14,6 +14,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.Balancer;
 import dev.thalweg.testkit.process.ProcessCommand;
@@ -172,7 +173,7 @@ class LeaseHandoverTest {
             try (ThalwegClient user = client(proxy.address(), users.getLast(), Scopes.ALL)) {
                 save(retry(() -> user.open("plan")), users.getLast());
             }
-            assertThat(green.server().connections().idleTime()).isLessThan(IDLE);
+            assertThat(ServerAccess.connections(green.server()).idleTime()).isLessThan(IDLE);
             await().during(Duration.ofSeconds(1)).atMost(LIMIT).until(() -> standsBy(green));
         }
         assertHolders("blue");
@@ -197,7 +198,7 @@ class LeaseHandoverTest {
         SharedDocument<SharedMap> plan = get(client(blue.address(), "ada", Scopes.ALL).open("plan"));
 
         await().during(IDLE.plus(RENEWAL)).atMost(LIMIT).until(() -> {
-            green.server().connections().used();
+            ServerAccess.connections(green.server()).used();
             return standsBy(green);
         });
 
@@ -232,7 +233,7 @@ class LeaseHandoverTest {
         save(retry(() -> ada.open("plan")), "ada");
 
         assertThat(worker.getClass().getMethod("problem").invoke(worker)).isNotNull();
-        blue.server().connections().used();
+        ServerAccess.connections(blue.server()).used();
         await().atMost(LIMIT).until(() -> TestDatabase.query(TestDatabase.plain(database),
                 "SELECT count(*) FROM thalweg.single_service WHERE name LIKE '%asks%'").equals("1"));
         ada.close();

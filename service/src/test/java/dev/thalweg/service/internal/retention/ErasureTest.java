@@ -27,6 +27,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask;
 import dev.thalweg.server.internal.session.SummaryResult;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -80,9 +81,9 @@ class ErasureTest {
     }
 
     private static void summarize(VersionedPlan plan) {
-        assertThat(get(plan.service.server().run(PLAN, DocumentTask.OpenDocument::summarize)))
+        assertThat(get(ServerAccess.run(plan.service.server(), PLAN, DocumentTask.OpenDocument::summarize)))
                 .isInstanceOf(SummaryResult.Written.class);
-        until(() -> !plan.service.server().replicas().editedAfter(PLAN,
+        until(() -> !ServerAccess.replicas(plan.service.server()).editedAfter(PLAN,
                 Version.latest(plan.store, PLAN).sequenceNumber()));
     }
 
@@ -389,7 +390,7 @@ class ErasureTest {
                         get(editors.get(random.nextInt(2)).synced());
                     }
                     if (i == 16) {
-                        get(plan.service.server().run(PLAN, DocumentTask.OpenDocument::summarize));
+                        get(ServerAccess.run(plan.service.server(), PLAN, DocumentTask.OpenDocument::summarize));
                     }
                 }
                 // An editor who is still reconnecting after the last erasure would be offline since before this one.

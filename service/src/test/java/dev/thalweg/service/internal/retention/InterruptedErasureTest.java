@@ -16,6 +16,7 @@ import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.Tenants;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.ManagedStore;
@@ -127,8 +128,9 @@ class InterruptedErasureTest {
     }
 
     private static void summarize(ThalwegServer server, MemoryStore store) {
-        get(server.run(PLAN, DocumentTask.OpenDocument::summarize));
-        VersionedPlan.until(() -> !server.replicas().editedAfter(PLAN, Version.latest(store, PLAN).sequenceNumber()));
+        get(ServerAccess.run(server, PLAN, DocumentTask.OpenDocument::summarize));
+        VersionedPlan.until(() -> !ServerAccess.replicas(server)
+                .editedAfter(PLAN, Version.latest(store, PLAN).sequenceNumber()));
     }
 
     private DocumentStore failing(MemoryStore store, boolean crash) {

@@ -23,6 +23,7 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.Tenants;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreWrite;
@@ -142,7 +143,7 @@ class NamedVersionsTest {
 
             assertThat(get(plan.ada.restore("plan", draft.sequenceNumber())).omitted()).isEmpty();
             get(plan.backend.deleteVersion("plan", draft.id()));
-            until(() -> !plan.service.server().replicas().editedAfter(PLAN,
+            until(() -> !ServerAccess.replicas(plan.service.server()).editedAfter(PLAN,
                     Version.latest(plan.store, PLAN).sequenceNumber()));
             age(plan.store);
             assertHas(plan.ada.openExisting("plan", MAP), "draft");

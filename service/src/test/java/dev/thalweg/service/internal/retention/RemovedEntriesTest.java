@@ -21,6 +21,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.service.internal.copy.DocumentReader;
@@ -131,7 +132,7 @@ class RemovedEntriesTest {
                 office.counts.remove("visits");
             });
             int summarized = edit(ada, office -> office.registers.add("back"));
-            get(plan.service.server().run(PLAN, DocumentTask.OpenDocument::summarize));
+            get(ServerAccess.run(plan.service.server(), PLAN, DocumentTask.OpenDocument::summarize));
             until(() -> Version.latest(plan.store, PLAN).sequenceNumber() >= summarized);
             get(plan.ada.saveVersion("plan", "Later"));
             int last = edit(ada, office -> {

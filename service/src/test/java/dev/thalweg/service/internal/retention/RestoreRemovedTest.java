@@ -24,6 +24,7 @@ import dev.thalweg.jvm.RevertRequest;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.internal.postgres.TestDatabase;
 import java.nio.file.Path;
@@ -111,7 +112,8 @@ class RestoreRemovedTest {
                             && container.resolve(photo) instanceof Resolved.Missing)));
         }
         try (EmbeddedService service = builders.get().start(); ThalwegClient ada = service.client("ada")) {
-            var unused = new DocumentCleaner(service.server().replicas().store().managed(), Duration.ofDays(1),
+            var unused = new DocumentCleaner(ServerAccess.replicas(service.server()).store().managed(),
+                    Duration.ofDays(1),
                     new Pause()).clean(new DocumentKey("acme", "trip"), System.currentTimeMillis() + 1e10);
             assertThatThrownBy(() -> join(ada.restore("trip", version.sequenceNumber() + 1)))
                     .hasMessageContaining("has been deleted");

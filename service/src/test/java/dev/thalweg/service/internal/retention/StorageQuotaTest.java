@@ -18,6 +18,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.service.internal.postgres.TestDatabase;
 import java.net.URI;
@@ -52,7 +53,7 @@ class StorageQuotaTest {
     }
 
     private static void limit(VersionedPlan plan, Limit quota, long value) {
-        plan.service.server().setQuota("acme", Map.of(quota, value));
+        ServerAccess.setQuota(plan.service.server(), "acme", Map.of(quota, value));
     }
 
     private byte[] file(int size) {
@@ -82,8 +83,8 @@ class StorageQuotaTest {
                 assertFails(client.open("long", MAP, map -> map.set("text", JsonValue.of("x".repeat(60_000)))), 429,
                         FULL);
             }
-            assertThat(plan.service.server().usage("acme").documents()).isEqualTo(1);
-            assertThat(plan.service.server().usage("acme").bytes()).isBetween(60_000L, 100_000L);
+            assertThat(ServerAccess.usage(plan.service.server(), "acme").documents()).isEqualTo(1);
+            assertThat(ServerAccess.usage(plan.service.server(), "acme").bytes()).isBetween(60_000L, 100_000L);
 
             SharedDocument<SharedMap> other = get(plan.ada.open("other", MAP));
             assertFails(other.uploadBlob(photo), 429, FULL);
@@ -157,7 +158,7 @@ class StorageQuotaTest {
             document.disconnect();
             until(() -> Version.latest(plan.store, PLAN).sequenceNumber() >= deleted);
             get(plan.backend.eraseHistory("plan"));
-            assertThat(plan.service.server().usage("acme").bytes()).isLessThan(100_000);
+            assertThat(ServerAccess.usage(plan.service.server(), "acme").bytes()).isLessThan(100_000);
             document.connect();
             until(() -> get(plan.backend.<Dossier, String>read("plan", Dossier.TYPE, now -> now.text().getText()))
                     .startsWith("Kept. Soe words"));

@@ -22,6 +22,7 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask.OpenDocument;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.Version;
@@ -105,7 +106,7 @@ class TreesAndMatricesTest {
             plan.table.setCell(1, 0, JsonValue.of(6));
         });
         get(ferry.synced());
-        get(server.run(KEY, OpenDocument::summarize));
+        get(ServerAccess.run(server, KEY, OpenDocument::summarize));
         await().atMost(Duration.ofSeconds(60)).until(() -> Version.latest(store, KEY).sequenceNumber() > 0);
         String version = get(client.versions("ferry")).get(0).id();
         ferry.edit(plan -> plan.stops().remove(0, 1));

@@ -27,6 +27,7 @@ import dev.thalweg.jvm.RemovedAttachments;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreWrite;
@@ -222,7 +223,7 @@ class UnusedAttachmentsTest {
             offline.connect();
             get(offline.synced());
             int merged = offline.sequenceNumber();
-            get(plan.service.server().run(PLAN, DocumentTask.OpenDocument::summarize));
+            get(ServerAccess.run(plan.service.server(), PLAN, DocumentTask.OpenDocument::summarize));
             until(() -> Version.latest(plan.store, PLAN).sequenceNumber() >= merged);
             SharedDocument<Dossier> later = Dossier.open(plan.ada);
             assertThat(later.<String>read(dossier -> dossier.text().getText())).isEqualTo("Gate code: 4711");

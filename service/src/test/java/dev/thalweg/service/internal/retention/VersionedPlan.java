@@ -21,6 +21,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerException;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.Version;
@@ -47,7 +48,7 @@ final class VersionedPlan implements AutoCloseable {
 
     VersionedPlan(EmbeddedService.Builder builder) throws Exception {
         service = builder.start();
-        store = service.server().replicas().store().managed();
+        store = ServerAccess.replicas(service.server()).store().managed();
         ada = remote(service.address(), Scopes.ALL);
         backend = service.client("backend");
     }

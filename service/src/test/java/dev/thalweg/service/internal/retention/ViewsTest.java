@@ -19,6 +19,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -56,7 +57,7 @@ class ViewsTest {
     /* Returns when the service has done what was due, and stored it. */
     private static void settle(VersionedPlan plan) {
         for (int i = 0; i < 2; i++) {
-            get(plan.service.server().run(PLAN, DocumentTask.OpenDocument::sequenceNumber));
+            get(ServerAccess.run(plan.service.server(), PLAN, DocumentTask.OpenDocument::sequenceNumber));
         }
     }
 
@@ -214,7 +215,7 @@ class ViewsTest {
         try (VersionedPlan plan = new VersionedPlan(at(null))) {
             try (SharedDocument<SharedMap> ada = get(plan.ada.open("plan", MAP))) {
                 int edited = VersionedPlan.write(ada, "Offer");
-                get(plan.service.server().run(PLAN, DocumentTask.OpenDocument::summarize));
+                get(ServerAccess.run(plan.service.server(), PLAN, DocumentTask.OpenDocument::summarize));
                 settle(plan);
                 assertThat(latest(plan).state().minimumSequenceNumber()).isLessThan(edited);
                 viewUntilSummary(plan);

@@ -17,6 +17,7 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerExtensions;
 import dev.thalweg.server.internal.sync.SyncHost;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.internal.MemoryStore;
@@ -186,13 +187,14 @@ class LocalFirstWebhooksTest {
         LocalFirstEvents crashing = start(null);
         AtomicReference<SyncHost> host = new AtomicReference<>();
         AtomicInteger size = new AtomicInteger();
-        ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))
+        ServerSettings settings = ServerExtensions.withLocalFirst(
+                ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))
                 .withMonitor(ServerMonitor.of(List.of(crashing, new ServerMonitor() {
                     @Override
                     public void edited(DocumentEdited edits) {
                         size.set(edits.version());
                     }
-                }))).withLocalFirst(local -> host.updateAndGet(none -> local));
+                }))), local -> host.updateAndGet(none -> local));
         try (ThalwegServer server = ThalwegServer.start(settings, new MemoryStore(), outcomes -> new MemoryJournal())) {
             for (String user : List.of("ada", "bob")) {
                 try (ThalwegClient client = ThalwegClient.at(server.access(DocumentAccess.writer("acme", user)))) {

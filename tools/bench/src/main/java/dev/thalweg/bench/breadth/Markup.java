@@ -3,7 +3,6 @@ package dev.thalweg.bench.breadth;
 import static dev.thalweg.bench.breadth.Feature.expect;
 import static dev.thalweg.bench.breadth.Users.times;
 
-import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.internal.markup.Boundaries;
 import dev.thalweg.richtext.internal.markup.ColumnFormat;
 import dev.thalweg.richtext.internal.markup.EditHistory;
@@ -16,7 +15,7 @@ import java.util.stream.IntStream;
 
 /** A column of n paragraphs with markup that the schema lacks, to which a linked text writes its edits. */
 final class Markup {
-    private static final ColumnFormat FORMAT = RichTextFormat.forKeptMarkup();
+    private static final ColumnFormat FORMAT = ColumnFormat.forKeptMarkup();
     private static final KeptMarkup KEPT = new KeptMarkup(FORMAT);
     private static final String USER = "ada";
     private static final int KEYS = 20;

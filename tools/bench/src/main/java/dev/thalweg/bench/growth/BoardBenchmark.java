@@ -24,6 +24,7 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.SummaryControl;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.SqliteStore;
@@ -226,11 +227,11 @@ public final class BoardBenchmark implements Callable<Integer> {
         }
 
         private String latest() throws StoreException {
-            return String.valueOf(server.replicas().store().ref(key, key.documentId()));
+            return String.valueOf(ServerAccess.replicas(server).store().ref(key, key.documentId()));
         }
 
         private void summariesAfter(int operations) {
-            server.replicas().summaries().start(new SummaryControl.Times(DAY, operations, DAY));
+            ServerAccess.replicas(server).summaries().start(new SummaryControl.Times(DAY, operations, DAY));
         }
 
         private void summarize() {

@@ -14,6 +14,7 @@ import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask.OpenDocument;
 import dev.thalweg.server.internal.session.SummaryControl;
 import dev.thalweg.server.storage.DocumentKey;
@@ -105,7 +106,7 @@ public final class HistoryBenchmark implements Callable<Integer> {
     private static ThalwegServer start(Path folder) throws ServerException, StoreException {
         ThalwegServer server = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0),
                 SqliteStore.open(folder));
-        server.replicas().summaries().start(SummaryControl.Times.of(ResourceLimits.DEFAULT));
+        ServerAccess.replicas(server).summaries().start(SummaryControl.Times.of(ResourceLimits.DEFAULT));
         return server;
     }
 
@@ -137,8 +138,8 @@ public final class HistoryBenchmark implements Callable<Integer> {
         }
         // As the service does when the last client has left. Opening the document is fastest then.
         DocumentKey key = new DocumentKey(TENANT, ID);
-        server.run(key, OpenDocument::summarize).join();
-        return server.run(key, OpenDocument::sequenceNumber).join();
+        ServerAccess.run(server, key, OpenDocument::summarize).join();
+        return ServerAccess.run(server, key, OpenDocument::sequenceNumber).join();
     }
 
     private void measure(ThalwegClient client, int last) {

@@ -12,6 +12,7 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.DocumentTask.OpenDocument;
 import dev.thalweg.server.internal.session.SummaryControl;
 import dev.thalweg.server.internal.session.SummaryResult;
@@ -63,7 +64,7 @@ public final class SummariesBenchmark implements Callable<Integer> {
                 SqliteStore.open(folder));
                 ThalwegClient client = ThalwegClient.at(server.access(DocumentAccess.writer(TENANT, "bench")))) {
             // The client then writes no summaries, and the service only those that are measured.
-            server.replicas().summaries().start(new SummaryControl.Times(DAY, Integer.MAX_VALUE, DAY));
+            ServerAccess.replicas(server).summaries().start(new SummaryControl.Times(DAY, Integer.MAX_VALUE, DAY));
             for (int cards : new int[] {150, 1_000, 10_000}) {
                 table.append(row(server, client, cards));
             }
@@ -125,9 +126,9 @@ public final class SummariesBenchmark implements Callable<Integer> {
 
     static Cost summarize(ThalwegServer server, DocumentKey key) {
         long before = cpuNanos();
-        SummaryResult result = server.run(key, OpenDocument::summarize).join();
+        SummaryResult result = ServerAccess.run(server, key, OpenDocument::summarize).join();
         // The next task runs when the acknowledgement is stored.
-        server.run(key, OpenDocument::sequenceNumber).join();
+        ServerAccess.run(server, key, OpenDocument::sequenceNumber).join();
         if (result instanceof SummaryResult.Written written) {
             return new Cost((cpuNanos() - before) / 1e6, written.bytes());
         }

@@ -28,6 +28,7 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.storage.internal.SummaryBuilder;
 import java.lang.management.ManagementFactory;
@@ -160,19 +161,20 @@ public final class ReplicaBenchmark implements Callable<Integer> {
             }
         });
         line("");
-        line("The heap then has %,d MiB in use, with %,d replicas.", Heap.used() >> 20, server.replicas().count());
+        line("The heap then has %,d MiB in use, with %,d replicas.", Heap.used() >> 20,
+                ServerAccess.replicas(server).count());
     }
 
     private void documents(ThalwegServer server, ThalwegClient client, String name, int count,
             Consumer<Container> fill) {
         long heap = Heap.used();
-        long estimate = server.replicas().bytes();
-        int replicas = server.replicas().count();
+        long estimate = ServerAccess.replicas(server).bytes();
+        int replicas = ServerAccess.replicas(server).count();
         for (int i = 0; i < count; i++) {
             create(client, fill);
         }
-        line("| %s | %,d | %,d | %,d | %,d |", name, count, server.replicas().count() - replicas,
-                (Heap.used() - heap) / 1000 / count, (server.replicas().bytes() - estimate) / 1000 / count);
+        line("| %s | %,d | %,d | %,d | %,d |", name, count, ServerAccess.replicas(server).count() - replicas,
+                (Heap.used() - heap) / 1000 / count, (ServerAccess.replicas(server).bytes() - estimate) / 1000 / count);
     }
 
     private static String ruled(ThalwegClient client, int sentences) {

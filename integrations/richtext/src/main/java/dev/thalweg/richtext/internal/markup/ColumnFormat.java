@@ -24,6 +24,23 @@ public interface ColumnFormat {
         boolean isBlock(Element element);
     }
 
+    /** The superclass of {@link RichTextFormat}. */
+    abstract class Owner {
+        protected abstract ColumnFormat forColumns(boolean keepsMarkup);
+    }
+
+    /** Returns the format of a column whose HTML is written anew from the text. */
+    static ColumnFormat forColumns() {
+        Owner html = RichTextFormat.HTML;
+        return html.forColumns(false);
+    }
+
+    /** Returns the format of a column whose markup is kept. */
+    static ColumnFormat forKeptMarkup() {
+        Owner html = RichTextFormat.HTML;
+        return html.forColumns(true);
+    }
+
     RichTextFormat format();
 
     /**

@@ -17,4 +17,14 @@ public record InboxDefinition(String part, BiFunction<String, String, Optional<I
     /** The arguments of {@link Inbox#remind}. */
     public record Reminders(Duration delay, BiFunction<String, String, Optional<Authentication>> logins,
             Consumer<Inbox.Reminder> send) {}
+
+    /** Returns the settings of an inbox. */
+    public static InboxDefinition of(Owner owner) {
+        return owner.definition();
+    }
+
+    /** The superclass of {@code Inbox}. */
+    public abstract static class Owner {
+        protected abstract InboxDefinition definition();
+    }
 }

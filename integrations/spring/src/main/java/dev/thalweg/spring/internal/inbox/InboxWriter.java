@@ -8,6 +8,7 @@ import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.jvm.comments.ReviewEvent;
 import dev.thalweg.jvm.comments.ReviewEvents;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.spring.Inbox;
 import dev.thalweg.spring.internal.inbox.InboxTable.Row;
 import dev.thalweg.spring.internal.inbox.InboxTable.Subject;
@@ -48,20 +49,20 @@ final class InboxWriter {
     }
 
     Projection<?> projection(String name, String part, Predicate<String> documents) {
-        return ReviewEvents.of(name, part, documents).since(clock.instant().minus(MAX_AGE))
+        return CommentsAccess.projection(ReviewEvents.of(name, part, documents).since(clock.instant().minus(MAX_AGE))
                 .onComment(this::commented).onMention(this::mentioned).onResolved(this::resolved)
                 .onSuggestion(event -> add(event, Reason.SUGGESTION, inText(event, event.text(), event.suggestionId()),
                         watchers(event), event.author().id()))
                 .onDecision(this::decided).onEdited(this::edited).onDeleted(this::deleted)
                 .onReopened(event -> table.deleteReason(event.tenantId(), subject(event, event.thread().id(), ""),
-                        Reason.RESOLVED, List.of()))
-                .projection((tenantId, documentId) -> table.deleteDocument(tenantId, Source.of(documentId)));
+                        Reason.RESOLVED, List.of())),
+                                (tenantId, documentId) -> table.deleteDocument(tenantId, Source.of(documentId)));
     }
 
     private void commented(ReviewEvent.Commented event) {
         Comment comment = event.comment();
         // Also the authors of later comments: a reply that was written offline can be sorted before them.
-        Set<String> users = new HashSet<>(event.participants().userIds());
+        Set<String> users = new HashSet<>(CommentsAccess.participants(event).userIds());
         users.addAll(watchers(event));
         event.mentions().forEach(user -> users.remove(user.id()));
         add(event, comment.equals(event.thread().comments().getFirst()) ? Reason.COMMENT : Reason.REPLY,

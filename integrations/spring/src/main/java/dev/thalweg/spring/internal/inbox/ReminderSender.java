@@ -49,7 +49,7 @@ record ReminderSender(Reminders settings, InboxTable table, RunningInbox.Readers
         }
         if (!content.entries().isEmpty()) {
             settings.send().accept(
-                    new Inbox.Reminder(user.tenantId(), user.id(), content.entries().toArray(Notification[]::new)));
+                    new DueReminder(user.tenantId(), user.id(), content.entries().toArray(Notification[]::new)));
         }
         table.reminded(user, until, content.finished());
     }
@@ -88,5 +88,11 @@ record ReminderSender(Reminders settings, InboxTable table, RunningInbox.Readers
         return new Content(entries, Stream.concat(
                 groups.stream().flatMap(group -> group.rows().stream()).filter(row -> !reader.isPostponed(row)),
                 reader.hidden(rows, DocumentChecks.Hidden.REFUSED).stream()).toList());
+    }
+
+    private static final class DueReminder extends Inbox.Reminder {
+        DueReminder(String tenantId, String userId, Notification[] notifications) {
+            super(tenantId, userId, notifications);
+        }
     }
 }

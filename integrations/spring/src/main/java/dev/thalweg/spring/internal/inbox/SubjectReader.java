@@ -5,6 +5,7 @@ import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.jvm.Internal;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.jvm.comments.internal.ThreadContent;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.schema.DocumentType;
@@ -86,7 +87,8 @@ record SubjectReader(Supplier<ThalwegClient> client, DocumentType<Comments> type
 
     private static Map<Subject, Found> threads(Comments comments, List<Subject> subjects) {
         return subjects.stream().collect(Collectors.toMap(subject -> subject,
-                subject -> new Found(subject.isThread() ? comments.content(subject.place()) : null, List.of())));
+                subject -> new Found(subject.isThread() ? CommentsAccess.content(comments, subject.place()) : null,
+                        List.of())));
     }
 
     private Map<Subject, Found> addNodes(Container document, Map<Subject, Found> found) {

@@ -150,4 +150,14 @@ public final class LinkDefinition {
     void started(Running operations) {
         running = operations;
     }
+
+    /** Returns the settings of a link. */
+    public static LinkDefinition of(Owner owner) {
+        return owner.definition();
+    }
+
+    /** The superclass of {@code RowLink}. */
+    public abstract static class Owner {
+        protected abstract LinkDefinition definition();
+    }
 }

@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.TypeScriptSchema;
+import dev.thalweg.jvm.internal.PageSchemas;
 import dev.thalweg.jvm.internal.SchemaFunction;
 import dev.thalweg.schema.internal.Declarations;
 import dev.thalweg.spring.internal.rows.text.HtmlText;
@@ -18,7 +19,7 @@ public final class LinkModule {
 
     /** Returns the source of a JavaScript module. */
     public static String of(LinkDefinition link) {
-        SchemaFunction schema = TypeScriptSchema.of(link.type).withFormats().asFunction();
+        SchemaFunction schema = PageSchemas.asFunction(TypeScriptSchema.of(link.type).withFormats());
         return "export const link = " + members(link, schema).toJson() + ";\n\nexport default " + schema.source()
                 + ";\n";
     }
@@ -26,7 +27,8 @@ public final class LinkModule {
     /** Returns the same as data, for pages that send headers, which an import cannot have. */
     public static JsonObject json(LinkDefinition link) {
         TypeScriptSchema schema = TypeScriptSchema.of(link.type);
-        return JsonObject.of("link", members(link, schema.asFunction()), "schema", schema.asJson());
+        return JsonObject.of("link", members(link, PageSchemas.asFunction(schema)), "schema",
+                PageSchemas.asJson(schema));
     }
 
     /** Returns the name of the part with the record. */

@@ -4,6 +4,7 @@ import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.internal.Reason;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.http.history.PastReplicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
@@ -65,7 +66,7 @@ public final class LinkedTables {
      */
     public LinkedTables(LinkDefinition link, ApplicationContext context, LinkThreads threads, long millis) {
         this.link = link;
-        past = new PastReplicas(context.getBean(EmbeddedService.class).server().replicas());
+        past = new PastReplicas(ServerAccess.replicas(context.getBean(EmbeddedService.class).server()));
         root = Table.of(link);
         validation = isPresent("jakarta.validation.Validator") ? new BeanValidation(context) : null;
         PlatformTransactionManager manager;

@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.http.rest.Refusal;
 import dev.thalweg.server.internal.session.FailureLog;
 import dev.thalweg.server.storage.DocumentKey;
@@ -95,7 +96,7 @@ final class NewRows {
         this.firstTenant = firstTenant;
         this.hasTenants = hasTenants;
         this.executor = executor;
-        store = server.replicas().store().managed();
+        store = ServerAccess.replicas(server).store().managed();
     }
 
     /** Notes a transaction before its commit. Does not block. */
@@ -274,7 +275,7 @@ final class NewRows {
             }
             // First, because another instance can create the new document at once.
             tables.deleteKeys(document);
-            String newId = server.history().erasures().moveLost(document);
+            String newId = ServerAccess.history(server).erasures().moveLost(document);
             LOG.log(Level.WARNING, "A new row has got the key of a lost one, so the document " + document
                     + " with its comments and its history is now " + newId
                     + ". RowLink.deleteDocument and eraseHistory delete it");

@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.internal.replica.Decision;
 import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.embedded.internal.ServiceAccess;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.internal.Reason;
@@ -10,6 +11,7 @@ import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
@@ -66,7 +68,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         this.context = context;
         this.phase = phase;
         BeanFactoryUtils.beansOfTypeIncludingAncestors(context, RowLink.class)
-                .forEach((name, link) -> definitions.put(name, link.definition()));
+                .forEach((name, link) -> definitions.put(name, LinkDefinition.of(link)));
     }
 
     /** Adds the links to a service. Call it after all customizers, which could replace the monitor. */
@@ -100,7 +102,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
     /** Called when the service has started, which is before the beans that the links need exist. */
     public void attach(EmbeddedService service) {
         if (!definitions.isEmpty()) {
-            service.server().replicas().writeThrough(new Writes());
+            ServerAccess.replicas(service.server()).writeThrough(new Writes());
             attached = true;
         }
     }
@@ -138,7 +140,8 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
             }
             link.started(started.getLast());
         });
-        alone = service.announceLinks(DigestUtils.md5DigestAsHex(started.stream().map(RunningLink::fingerprint).sorted()
+        alone = ServiceAccess.announceLinks(service,
+                DigestUtils.md5DigestAsHex(started.stream().map(RunningLink::fingerprint).sorted()
                 .collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8)));
         links = List.copyOf(started);
         links.stream().flatMap(link -> link.tables.warnings(service.tenant()).stream()).distinct()

@@ -4,6 +4,7 @@ import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.internal.Reason;
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.http.rest.DocumentStorage;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.internal.rows.refresh.Comparison;
@@ -47,14 +48,14 @@ public final class RunningLink implements LinkDefinition.Running {
         prefix = link.prefix;
         encodesKeys = link.encodesKeys;
         onlyTenant = hasTenants ? null : service.tenant();
-        long millis = TimeLimit.within(service.server().replicas().limits().get(Limit.CHECK_TIME)).millis();
+        long millis = TimeLimit.within(ServerAccess.replicas(service.server()).limits().get(Limit.CHECK_TIME)).millis();
         tables = new LinkedTables(link, context, threads, millis);
         tree = new LinkedTree(link, tables.root);
         texts = tree.texts;
         refresher = new Refresher(service, tree, tables, alone, open::containsKey);
-        comparison = new Comparison(service.server().replicas(), tree, tables, refresher);
+        comparison = new Comparison(ServerAccess.replicas(service.server()), tree, tables, refresher);
         polls = new Polls(prefix, open, tables, refresher, comparison, problems, threads);
-        erasure = new LinkErasure(service.server().replicas().store().managed(), refresher, polls);
+        erasure = new LinkErasure(ServerAccess.replicas(service.server()).store().managed(), refresher, polls);
         writer = new EditWriter(tree, tables, polls);
         if (link.tenantScope == null) {
             tables.setUp(service.tenant());

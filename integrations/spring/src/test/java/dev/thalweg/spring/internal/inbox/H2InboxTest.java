@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.comments.Comment;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.jvm.comments.internal.ImportedThread;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.spring.Notifier;
@@ -61,7 +62,8 @@ class H2InboxTest extends InboxContract {
         assertThat(office.list("bo")).isEmpty();
 
         settings.watchers.clear();
-        change(plan, now -> now.comments().addImported(now.text(), new ImportedThread(suggestion + ".1", 15, 20, false,
+        change(plan, now -> CommentsAccess.addImported(now.comments(), now.text(),
+                new ImportedThread(suggestion + ".1", 15, 20, false,
                 List.of(new Comment("1", author("cem"), "Too vague", Instant.now(), null)))));
         office.settle(plan);
         change(as("ada"), now -> Suggestions.accept(now.text(), suggestion));

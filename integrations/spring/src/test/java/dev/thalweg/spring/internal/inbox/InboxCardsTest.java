@@ -19,6 +19,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.comments.Target;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.jvm.comments.internal.ImportedThread;
 import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.TreeTypes;
@@ -271,7 +272,8 @@ class InboxCardsTest {
     @Test
     void aThreadWithTheIdOfACardTakesNoNoticeAlong() throws Exception {
         notifier.send("bo", id, "a", "assigned");
-        change(board, now -> now.comments().addImported(now.text(0), new ImportedThread("a", 0, 3, false,
+        change(board,
+                now -> CommentsAccess.addImported(now.comments(), now.text(0), new ImportedThread("a", 0, 3, false,
                 List.of(new Comment("1", author("ada"), "Imported", Instant.now(), null)))));
         change(board, now -> now.comments().delete("a"));
         edit(board, now -> now.start(Target.DOCUMENT, "@cem Last"));

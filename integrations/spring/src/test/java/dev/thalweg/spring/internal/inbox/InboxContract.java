@@ -14,6 +14,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.jvm.comments.Target;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.jvm.comments.internal.ImportedThread;
 import dev.thalweg.spring.Inbox;
 import dev.thalweg.spring.internal.inbox.Office.Plan;
@@ -169,7 +170,8 @@ abstract class InboxContract {
         edit(plan, now -> now.comments().add(Target.DOCUMENT, "", author("ada"), "@all " + "😀".repeat(300), users));
         settings.watchers.put(id, List.of("dan"));
         for (String thread : List.of("t".repeat(1001), "t\0", "a&b=c d")) {
-            change(plan, now -> now.comments().addImported(now.text(), new ImportedThread(thread, 0, 0, false,
+            change(plan, now -> CommentsAccess.addImported(now.comments(), now.text(),
+                    new ImportedThread(thread, 0, 0, false,
                     List.of(new Comment("1", author("ada"), "Imported", Instant.now(), null)))));
         }
         office.settle(plan);

@@ -206,7 +206,7 @@ class InboxInstallationsTest {
                 var service = EmbeddedService.builder().inMemory().port(0).tenant("acme", Office.KEY).start()) {
             database.createTable();
             Inbox inbox = INBOX.remind(Duration.ZERO, (tenant, id) -> Optional.empty(), reminder -> {});
-            InboxWriter writer = new InboxWriter(inbox.definition(), new InboxTable(database), "backend", clock);
+            InboxWriter writer = new InboxWriter(InboxDefinition.of(inbox), new InboxTable(database), "backend", clock);
             Projection<?> projection = writer.projection("ages", "comments", id -> true).withPause(Duration.ZERO);
             ThalwegClient ada = service.client("ada");
             SharedDocument<Plan> plan = ada.open("plan", Plan.TYPE).join();

@@ -399,7 +399,7 @@ abstract class ApplicationLinkTest extends JpaLinkTest {
                 "'lines' needs a list or set", RowLink.of("x-", Quotes.TYPE, Children.class, Quote.class),
                 "'around' is for", Clinic.link("x-").around(Quote.class, (quote, edit, write) -> edit.run()))
                 .forEach((message, wrong) -> assertThatThrownBy(
-                        () -> new LinkedTables(wrong.definition(), application, new LinkThreads(1), 1000))
+                        () -> new LinkedTables(LinkDefinition.of(wrong), application, new LinkThreads(1), 1000))
                         .hasMessageContaining(message));
     }
 }

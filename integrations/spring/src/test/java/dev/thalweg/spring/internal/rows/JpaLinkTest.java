@@ -552,7 +552,7 @@ abstract class JpaLinkTest {
                 "'pets' has no @OrderColumn", Clinic.link("x-").allowReordering("pets"),
                 "'customer' is no attribute", Clinic.link("x-").tenantAttribute("customer"))
                 .forEach((message, wrong) -> assertThatThrownBy(
-                        () -> new LinkedTables(wrong.definition(), application, new LinkThreads(1), 1000))
+                        () -> new LinkedTables(LinkDefinition.of(wrong), application, new LinkThreads(1), 1000))
                         .hasMessageContaining(message));
     }
 }

@@ -586,8 +586,8 @@ class LinkedTextTest {
                 valid.text("missing"), "'missing' is no attribute", valid.text("version"), "'version' is a",
                 valid.allowSimplifying("notes"), "'notes' is not linked as HTML")
                 .forEach((invalid, message) -> assertThatIllegalArgumentException()
-                        .isThrownBy(() -> new LinkedTree(invalid.definition(),
-                                new LinkedTables(invalid.definition(), application, threads, 1000).root))
+                        .isThrownBy(() -> new LinkedTree(LinkDefinition.of(invalid),
+                                new LinkedTables(LinkDefinition.of(invalid), application, threads, 1000).root))
                         .withMessageContaining(message));
         threads.close();
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class OpenFormTest {
     private final OpenForm form = new OpenForm(new DocumentKey("acme", "owner-1"));
-    private final Table table = Table.of(Clinic.link("owner-").definition());
+    private final Table table = Table.of(LinkDefinition.of(Clinic.link("owner-")));
 
     @Test
     void aRefreshDoesNotReplaceTheRowsOfALaterEdit() {

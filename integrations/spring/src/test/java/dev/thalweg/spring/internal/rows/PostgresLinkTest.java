@@ -48,7 +48,8 @@ class PostgresLinkTest extends ApplicationLinkTest {
                 String.class);
         LinkThreads threads = new LinkThreads(1);
         try {
-            assertThat(new Transactions(manager, sql.getDataSource(), Clinic.link("x-").definition(), threads, 60_000,
+            assertThat(new Transactions(manager, sql.getDataSource(), LinkDefinition.of(Clinic.link("x-")), threads,
+                    60_000,
                     false).read("acme", settings)).isEqualTo("repeatable read 200ms");
         } finally {
             threads.close();

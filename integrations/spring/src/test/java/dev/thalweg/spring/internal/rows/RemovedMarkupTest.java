@@ -13,6 +13,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.spring.RowLink;
@@ -97,7 +98,7 @@ class RemovedMarkupTest {
 
     private boolean isStored(long key) throws StoreException {
         EmbeddedService service = application.getBean(EmbeddedService.class);
-        return service.server().replicas().store()
+        return ServerAccess.replicas(service.server()).store()
                 .header(new DocumentKey(service.tenant(), ReservedIds.FILES + "article-" + key)) != null;
     }
 

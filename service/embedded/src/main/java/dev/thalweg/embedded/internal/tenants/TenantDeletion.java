@@ -6,6 +6,7 @@ import dev.thalweg.journals.internal.StreamNames;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.FollowedStream;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ServerStore;
@@ -101,7 +102,7 @@ public final class TenantDeletion implements AutoCloseable {
                 feeds.remove(tenant.id());
             }
             if (continues(tenant)) {
-                server.forgetRevocations(tenant.id());
+                ServerAccess.forgetRevocations(server, tenant.id());
                 registry.update(() -> isPending(tenant) ? tenant.with(State.DELETED) : null);
             }
         } finally {

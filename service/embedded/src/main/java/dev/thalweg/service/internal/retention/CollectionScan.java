@@ -17,6 +17,7 @@ import dev.thalweg.protocol.Signal;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore.Header;
@@ -58,7 +59,7 @@ public final class CollectionScan implements AutoCloseable {
     private CollectionScan(ThalwegServer server, ManagedStore store, Duration after) {
         this.server = server;
         this.store = store;
-        replicas = server.replicas();
+        replicas = ServerAccess.replicas(server);
         // A visit restarts the time for which a document waits before its summary, so the next one must come later.
         intervalMillis = Math.max(Math.min(after.toMillis() / SCANS, LONGEST_MILLIS),
                 2 * Math.min(replicas.limits().get(Limit.SUMMARY_IDLE_TIME), LONGEST_MILLIS) + 100);
@@ -72,7 +73,7 @@ public final class CollectionScan implements AutoCloseable {
      * @param after  the time for which nothing must have referred to a part
      */
     public static CollectionScan start(ThalwegServer server, ManagedStore store, Duration after) {
-        server.replicas().collection().start(after.toMillis());
+        ServerAccess.replicas(server).collection().start(after.toMillis());
         CollectionScan scan = new CollectionScan(server, store, after);
         scan.thread.start();
         return scan;

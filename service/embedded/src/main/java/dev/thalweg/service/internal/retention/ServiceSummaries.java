@@ -3,6 +3,7 @@ package dev.thalweg.service.internal.retention;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.SummaryControl;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -44,7 +45,7 @@ public final class ServiceSummaries implements ServerMonitor, AutoCloseable {
      * @param documents the store of that server
      */
     public void start(ThalwegServer started, DocumentStore documents) {
-        SummaryControl summaries = started.replicas().summaries();
+        SummaryControl summaries = ServerAccess.replicas(started).summaries();
         summaries.start(new SummaryControl.Times(times.idleMillis(), times.maxOperations(), times.waitMillis()));
         control = summaries;
     }

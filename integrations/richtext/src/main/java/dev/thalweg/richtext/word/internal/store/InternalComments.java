@@ -12,6 +12,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.jvm.comments.internal.ImportedThread;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.richtext.word.internal.ooxml.Origin;
@@ -103,7 +104,7 @@ public final class InternalComments implements AutoCloseable {
         edited = settings.contents(draft);
         added = Stream.of(threads.toArray()).filter(thread -> !earlier.contains(thread.id())).toList();
         ServiceCalls.store(document, parts -> {
-            parts.comments.addImported(text,
+            CommentsAccess.addImported(parts.comments, text,
                     Stream.of(threads.toArray()).map(thread -> thread.beside(handle)).toArray(ImportedThread[]::new));
             place(parts, point, at -> before(edits, at));
         });

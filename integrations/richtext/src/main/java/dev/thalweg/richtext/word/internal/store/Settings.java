@@ -7,6 +7,7 @@ import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.jvm.comments.internal.CommentsAccess;
 import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
 import dev.thalweg.richtext.word.internal.ooxml.StyleSheet;
 import dev.thalweg.richtext.word.internal.ooxml.Template;
@@ -64,7 +65,7 @@ public record Settings(DocumentType<Container> type, Function<Container, SharedS
         draft.edit(container -> {
             text.apply(container).collaborative().apply(edits);
             if (comments != null && threads.comments() > 0) {
-                comments.apply(container).addImported(text.apply(container), threads.toArray());
+                CommentsAccess.addImported(comments.apply(container), text.apply(container), threads.toArray());
             }
         });
     }

@@ -15,6 +15,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.internal.session.SummaryResult;
 import dev.thalweg.server.internal.session.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
@@ -185,7 +186,7 @@ public final class Refresher {
 
     private State state(DocumentKey document) {
         try {
-            DocumentStore.Header header = service.server().replicas().store().header(document);
+            DocumentStore.Header header = ServerAccess.replicas(service.server()).store().header(document);
             return header == null ? State.MISSING : StoredLock.of(header).locked() ? State.LOCKED : State.EDITABLE;
         } catch (StoreException | ProtocolException e) {
             throw unavailable(e);
@@ -260,7 +261,7 @@ public final class Refresher {
      */
     private void summarize(DocumentKey document) {
         try {
-            for (int attempt = 0; attempt < LEAVE_ATTEMPTS && !waitFor(service.server().run(document,
+            for (int attempt = 0; attempt < LEAVE_ATTEMPTS && !waitFor(ServerAccess.run(service.server(), document,
                     open -> !open.hasWriters() && open.summarize() instanceof SummaryResult.Written)); attempt++) {
                 Thread.sleep(LEAVE_MILLIS);
             }

@@ -132,7 +132,7 @@ public final class HtmlText implements TextFormat {
         if (!isAvailable()) {
             throw new IllegalStateException("a link with HTML needs the dependency dev.thalweg:thalweg-richtext");
         }
-        columns = readsIndents ? RichTextFormat.forKeptMarkup() : RichTextFormat.forColumns();
+        columns = readsIndents ? ColumnFormat.forKeptMarkup() : ColumnFormat.forColumns();
         format = columns.format();
         markup = new KeptMarkup(columns);
     }

@@ -9,6 +9,7 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.converted.Patients;
 import dev.thalweg.spring.internal.rows.HotelApplication;
+import dev.thalweg.spring.internal.rows.LinkDefinition;
 import dev.thalweg.spring.internal.rows.LinkThreads;
 import dev.thalweg.spring.internal.rows.LinkedTables;
 import java.time.LocalDate;
@@ -53,7 +54,7 @@ class EntityChecksTest {
     private static void start(RowLink link) {
         LinkThreads threads = new LinkThreads(null);
         try {
-            new LinkedTables(link.definition(), application, threads, 1000);
+            new LinkedTables(LinkDefinition.of(link), application, threads, 1000);
         } finally {
             threads.close();
         }

@@ -1,5 +1,10 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.ManagedStore;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.StoreWrite.Create;
 import dev.thalweg.server.storage.StoreWrite.Put;

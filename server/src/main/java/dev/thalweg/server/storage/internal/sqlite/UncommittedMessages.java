@@ -1,5 +1,9 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite.Append;
 import java.io.IOException;
 import java.nio.file.Path;

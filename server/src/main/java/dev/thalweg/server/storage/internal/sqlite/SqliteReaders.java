@@ -1,5 +1,6 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
+import dev.thalweg.server.storage.StoreException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -1,5 +1,8 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.internal.PrivateFolder;
 import java.io.IOException;

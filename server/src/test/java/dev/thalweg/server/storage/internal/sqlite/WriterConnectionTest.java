@@ -1,8 +1,12 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.storage.GitBlob;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -44,7 +48,7 @@ class WriterConnectionTest {
         assertThatThrownBy(() -> writer.write(List.of(large))).hasMessageContaining("full");
         writer.write(List.of(large));
         writer.close();
-        try (SqliteStore store = SqliteStore.open(directory)) {
+        try (SqliteDocuments store = SqliteDocuments.open(directory)) {
             assertThat(store.object(KEY, new GitBlob(incompressible).id())).isNotNull();
         }
     }
@@ -69,7 +73,7 @@ class WriterConnectionTest {
             writer.write(List.of(append(number, "y")));
         }
         writer.close();
-        try (SqliteStore store = SqliteStore.open(directory)) {
+        try (SqliteDocuments store = SqliteDocuments.open(directory)) {
             assertThat(store.messages(KEY, 0, 10, 10)).extracting(LoggedMessage::json).containsExactly("y", "y", "y");
         }
     }

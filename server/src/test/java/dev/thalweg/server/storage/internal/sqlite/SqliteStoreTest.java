@@ -1,9 +1,13 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.StoreWrite.Create;
 import dev.thalweg.server.storage.StoreWrite.Put;
@@ -26,10 +30,10 @@ class SqliteStoreTest {
     @TempDir
     Path directory;
 
-    private SqliteStore store;
+    private SqliteDocuments store;
 
-    private SqliteStore open() throws StoreException {
-        return SqliteStore.open(directory.resolve("data"));
+    private SqliteDocuments open() throws StoreException {
+        return SqliteDocuments.open(directory.resolve("data"));
     }
 
     @BeforeEach
@@ -79,12 +83,12 @@ class SqliteStoreTest {
     @Test
     void canBeReadWhileAServiceUsesIt() throws Exception {
         store.write(List.of(new Create(KEY, List.of(BLOB), BLOB.id(), 0)));
-        try (SqliteStore reader = SqliteStore.openForReading(directory.resolve("data"))) {
+        try (SqliteDocuments reader = SqliteDocuments.openForReading(directory.resolve("data"))) {
             store.write(List.of(new Append(KEY, List.of(message(1)), null, null)));
             await().untilAsserted(() -> assertThat(reader.messages(KEY, 0, 9, 9)).containsExactly(message(1)));
             assertThatThrownBy(() -> reader.delete(KEY)).hasMessageContaining("was opened for reading");
         }
-        assertThatThrownBy(() -> SqliteStore.openForReading(directory)).hasMessageContaining("no documents.sqlite");
+        assertThatThrownBy(() -> SqliteDocuments.openForReading(directory)).hasMessageContaining("no documents.sqlite");
     }
 
     @Test

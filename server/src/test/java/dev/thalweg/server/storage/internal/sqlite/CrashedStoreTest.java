@@ -1,8 +1,11 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.StoreWrite.Create;
 import dev.thalweg.server.storage.internal.ReadOnlySqlite;
@@ -40,13 +43,13 @@ class CrashedStoreTest {
     Path directory;
 
     private Path data;
-    private SqliteStore store;
+    private SqliteDocuments store;
     private int copies;
 
     @BeforeEach
     void setUp() throws StoreException {
         data = directory.resolve("data");
-        store = SqliteStore.open(data);
+        store = SqliteDocuments.open(data);
     }
 
     @AfterEach
@@ -93,13 +96,13 @@ class CrashedStoreTest {
         store.write(List.of(append(KEY, 2, "second")));
         Path crashed = crash();
         Path other = crash();
-        try (SqliteStore restarted = SqliteStore.open(crashed)) {
+        try (SqliteDocuments restarted = SqliteDocuments.open(crashed)) {
             assertThat(restarted.header(KEY).headSequenceNumber()).isEqualTo(2);
             restarted.write(List.of(append(KEY, 3, "third")));
             assertThat(restarted.messages(KEY, 0, 9, 9)).extracting(LoggedMessage::json)
                     .containsExactly("first", "second", "third");
         }
-        try (SqliteStore reader = SqliteStore.openForReading(other)) {
+        try (SqliteDocuments reader = SqliteDocuments.openForReading(other)) {
             assertThat(reader.messages(KEY, 0, 9, 9)).hasSize(2);
         }
     }
@@ -110,7 +113,7 @@ class CrashedStoreTest {
         store.close();
         assertThat(version(data)).isEqualTo(3);
         assertThat(data.resolve(AppendLog.NAME)).doesNotExist();
-        store = SqliteStore.open(data);
+        store = SqliteDocuments.open(data);
     }
 
     /* Returns a folder whose messages are only in the log, however soon the store commits them. */
@@ -125,10 +128,10 @@ class CrashedStoreTest {
         return crashed;
     }
 
-    private static SqliteStore snapshot(Path folder) throws Exception {
+    private static SqliteDocuments snapshot(Path folder) throws Exception {
         ReadOnlySqlite database = ReadOnlySqlite.open(folder.resolve("documents.sqlite"));
         try {
-            return SqliteStore.snapshot(database);
+            return SqliteDocuments.snapshot(database);
         } catch (StoreException e) {
             database.close();
             throw e;
@@ -148,13 +151,13 @@ class CrashedStoreTest {
         }
         // Twice, because the first attempt must not create an empty file that the second one accepts.
         for (int i = 0; i < 2; i++) {
-            assertThatThrownBy(() -> SqliteStore.open(crashed)).hasMessageStartingWith(log + " is ")
+            assertThatThrownBy(() -> SqliteDocuments.open(crashed)).hasMessageStartingWith(log + " is ")
                     .hasMessageContaining(problem);
         }
-        assertThatThrownBy(() -> SqliteStore.openForReading(crashed)).hasMessageContaining(problem);
+        assertThatThrownBy(() -> SqliteDocuments.openForReading(crashed)).hasMessageContaining(problem);
         assertThatThrownBy(() -> snapshot(crashed)).hasMessageContaining(problem);
         Path accepted = Files.createFile(crashed.resolve("accept-lost-edits"));
-        try (SqliteStore restarted = SqliteStore.open(crashed)) {
+        try (SqliteDocuments restarted = SqliteDocuments.open(crashed)) {
             assertThat(restarted.header(KEY).headSequenceNumber()).isEqualTo(problem.equals("damaged") ? 1 : 0);
         }
         assertThat(accepted).doesNotExist();
@@ -167,7 +170,7 @@ class CrashedStoreTest {
         for (String name : List.of("documents.sqlite", "documents.sqlite-wal", AppendLog.NAME)) {
             before.put(crashed.resolve(name), Files.readAllBytes(crashed.resolve(name)));
         }
-        try (SqliteStore reader = snapshot(crashed)) {
+        try (SqliteDocuments reader = snapshot(crashed)) {
             assertThat(reader.header(KEY).headSequenceNumber()).isEqualTo(3);
             assertThat(reader.messages(KEY, 1, 9, 1)).extracting(LoggedMessage::json).containsExactly("second");
             assertThat(reader.page(KEY, 0, 9, 9, 11)).hasSize(2);
@@ -182,7 +185,7 @@ class CrashedStoreTest {
     void snapshotsDoNotChange() throws Exception {
         store.write(List.of(new Create(KEY, List.of(), "0", 0)));
         store.write(List.of(append(KEY, 1, "first")));
-        try (SqliteStore reader = snapshot(data)) {
+        try (SqliteDocuments reader = snapshot(data)) {
             store.write(List.of(append(KEY, 2, "second")));
             store.delete(KEY);
             assertThat(reader.messages(KEY, 0, 9, 9)).extracting(LoggedMessage::json).containsExactly("first");
@@ -202,11 +205,11 @@ class CrashedStoreTest {
             assertThat(changed.header(KEY)).isNotNull();
             throw new IllegalStateException("interrupted");
         })).hasMessage("interrupted");
-        try (SqliteStore restarted = SqliteStore.open(crash())) {
+        try (SqliteDocuments restarted = SqliteDocuments.open(crash())) {
             assertThat(restarted.messages(KEY, 0, 9, 9)).extracting(LoggedMessage::json).containsExactly("first");
         }
         store.atomically(changes);
-        try (SqliteStore restarted = SqliteStore.open(crash())) {
+        try (SqliteDocuments restarted = SqliteDocuments.open(crash())) {
             assertThat(restarted.messages(KEY, 0, 9, 9)).extracting(LoggedMessage::json)
                     .containsExactly("seventh", "eighth");
         }
@@ -232,7 +235,7 @@ class CrashedStoreTest {
                 texts.add(text);
             }
             if (random.nextInt(20) == 0) {
-                try (SqliteStore restarted = SqliteStore.open(crash())) {
+                try (SqliteDocuments restarted = SqliteDocuments.open(crash())) {
                     Map<DocumentKey, List<String>> found = new HashMap<>();
                     for (DocumentKey each : restarted.documents(null, 99)) {
                         found.put(each,

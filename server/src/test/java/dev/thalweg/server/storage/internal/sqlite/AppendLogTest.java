@@ -1,7 +1,10 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.StoreWrite.Put;
 import java.io.RandomAccessFile;

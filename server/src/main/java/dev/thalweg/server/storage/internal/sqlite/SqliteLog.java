@@ -1,5 +1,8 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
+import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.LogRange;
 import dev.thalweg.server.storage.internal.Segment;
 import java.sql.ResultSet;
@@ -35,7 +38,7 @@ final class SqliteLog {
         return range.complete(rows(document, range), after -> !hasSegments() ? null
                 : readers.read("SELECT " + Segment.COLUMNS + " FROM op_segment" + OF_DOCUMENT
                         + range.segmentCondition(), statement -> {
-                            SqliteStore.named(statement, document);
+                            SqliteDocuments.named(statement, document);
                             statement.setInt(3, after);
                             try (ResultSet row = statement.executeQuery()) {
                                 return row.next() ? Segment.read(row, document, range) : null;
@@ -47,7 +50,7 @@ final class SqliteLog {
         List<LoggedMessage> messages = readers.read("SELECT seq, quorum, message FROM op" + OF_DOCUMENT
                 + " AND seq > ? AND seq < ?" + (range.quorum() ? " AND quorum" : "") + " ORDER BY seq LIMIT ?",
                 statement -> {
-                    SqliteStore.named(statement, document);
+                    SqliteDocuments.named(statement, document);
                     statement.setInt(3, range.after());
                     statement.setInt(4, range.before());
                     statement.setInt(5, range.limit());
@@ -79,7 +82,7 @@ final class SqliteLog {
     private @Nullable LogRange next(DocumentKey document) throws StoreException {
         return readers.read("SELECT (SELECT min(seq) FROM op" + OF_DOCUMENT + "), (SELECT max(seq) FROM op"
                 + OF_DOCUMENT + ")", statement -> {
-                    SqliteStore.named(statement, document);
+                    SqliteDocuments.named(statement, document);
                     try (ResultSet row = statement.executeQuery()) {
                         return Segment.next(row.getInt(1), row.getInt(2));
                     }

@@ -1,6 +1,9 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.StoreWrite.Append;
 import dev.thalweg.server.storage.internal.SqlFeeds;
 import dev.thalweg.server.storage.internal.WriteHealth;

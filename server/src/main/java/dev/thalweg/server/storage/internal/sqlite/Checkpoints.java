@@ -1,6 +1,7 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.storage.StoreException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

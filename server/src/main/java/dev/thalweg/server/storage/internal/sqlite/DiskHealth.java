@@ -1,4 +1,4 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
 import dev.thalweg.server.storage.internal.WriteHealth;
 import java.io.IOException;

@@ -1,5 +1,6 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
+import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.SqlFeeds;
 import java.sql.SQLException;
 import java.sql.Statement;

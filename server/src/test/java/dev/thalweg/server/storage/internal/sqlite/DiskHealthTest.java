@@ -1,9 +1,12 @@
-package dev.thalweg.server.storage;
+package dev.thalweg.server.storage.internal.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.StoreWrite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -20,7 +23,7 @@ class DiskHealthTest {
 
     @Test
     void noticesThatAnotherProgramHasLockedTheDatabase() throws Exception {
-        try (SqliteStore store = SqliteStore.open(folder);
+        try (SqliteDocuments store = SqliteDocuments.open(folder);
                 Connection other = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("documents.sqlite"));
                 Statement statement = other.createStatement()) {
             statement.execute("BEGIN IMMEDIATE");
