@@ -24,12 +24,13 @@ import {
     type EntryState,
     type Finished,
     type Findings,
+    type Sent,
 } from "../model/entry.js";
 import { BLOCKED, CHANGED, isDoubt, KEEP, UNFINISHED, withoutEnter } from "../model/problems.js";
 import { snapshot, withValue, type Slot } from "../model/sources.js";
 import { hasPartialYear, textFor, textOf, write, type Control, type Parsed } from "../model/values.js";
 import type { Problem } from "../options.js";
-import type { FieldEdit, Sent } from "../saving/sent.js";
+import type { FieldEdit } from "../saving/sent.js";
 import type { Interrupted } from "../saving/unsaved.js";
 import { FieldBase } from "./field-base.js";
 import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";

@@ -3,7 +3,6 @@
 import { sameJson } from "../../internal/json.js";
 import { INVALID_ROW, LATE_WRITE } from "../../internal/rejections.js";
 import type { Problem } from "../options.js";
-import type { Sent } from "../saving/sent.js";
 import { BLOCKED, CHANGED, INCOMPLETE, INVALID_VALUE, isDoubt, UNFINISHED } from "./problems.js";
 import type { Parsed } from "./values.js";
 
@@ -112,6 +111,20 @@ interface Choose extends Findings {
     /** Whether a key is taking the user through the values of the control. */
     readonly browsing: boolean;
     readonly unnoticed?: Unnoticed | undefined;
+}
+
+/** An edit of a field. */
+export interface Sent {
+    /** It is missing if the user has typed into a string. */
+    readonly text: string | undefined;
+    readonly value: unknown;
+    readonly chosen: boolean;
+    /** The stored values that the user knew of. */
+    readonly seen: readonly unknown[];
+    /** Those of its operations. */
+    readonly ids: readonly unknown[];
+    /** For a string whose control has not seen the rejection: its text with the rejected words. */
+    readonly words?: string | undefined;
 }
 
 /** The service has rejected an edit. `sent` is the field's latest value, if that was taken back. */

@@ -12,8 +12,16 @@ import { isEditOf } from "../model/operations.js";
 import { problemOf } from "../model/problems.js";
 import { endsWithName, route, type Action, type Candidate, type Facts } from "../model/rejections.js";
 import type { Page } from "../page.js";
+import type { RejectedRow } from "../rows/added-row.js";
 import { EarlierEdits, type Recalled } from "./earlier.js";
+import type { Group } from "./group.js";
 import { isDraft } from "./unsaved.js";
+
+interface PageParts {
+    readonly field: Field;
+    readonly group: Group;
+    readonly row: RejectedRow;
+}
 
 export class Decisions {
     /** Whether a rejection has arrived during the present click, which shows it only when it ends. */
@@ -110,7 +118,7 @@ export class Decisions {
         return hold?.();
     }
 
-    #factsOf(rejected: RejectedEdit, { row, groups = [], isPast = false }: Recalled): Facts {
+    #factsOf(rejected: RejectedEdit, { row, groups = [], isPast = false }: Recalled): Facts<PageParts> {
         const { pending, invalidRow } = this.page;
         const fields = new Set([...pending.all("field").map(({ field }) => field), ...this.fields]);
         const candidates = Array.from(fields, (field) => this.#candidateOf(field, rejected));
@@ -134,7 +142,7 @@ export class Decisions {
         };
     }
 
-    #candidateOf(field: Field, rejected: RejectedEdit): Candidate {
+    #candidateOf(field: Field, rejected: RejectedEdit): Candidate<PageParts> {
         const { pending, lists } = this.page;
         const {
             name,
@@ -160,7 +168,12 @@ export class Decisions {
         };
     }
 
-    #perform(action: Action, rejected: RejectedEdit, { problem, entered, candidates }: Facts, outcome: Outcome): void {
+    #perform(
+        action: Action<PageParts>,
+        rejected: RejectedEdit,
+        { problem, entered, candidates }: Facts<PageParts>,
+        outcome: Outcome,
+    ): void {
         const { page, container } = this;
         switch (action.type) {
             case "return":

@@ -2,24 +2,11 @@ import { placesOf } from "../../internal/hooks.js";
 import { sameJson } from "../../internal/json.js";
 import type { RejectedEdit, UnsentEdit } from "../../thalweg.js";
 import type { Field } from "../field/field.js";
+import type { Sent } from "../model/entry.js";
 import { isEditOf, touches, writesOf } from "../model/operations.js";
 import type { Candidate } from "../model/rejections.js";
 import { snapshot } from "../model/sources.js";
 import type { Problem } from "../options.js";
-
-/** An edit of a field. */
-export interface Sent {
-    /** It is missing if the user has typed into a string. */
-    readonly text: string | undefined;
-    readonly value: unknown;
-    readonly chosen: boolean;
-    /** The stored values that the user knew of. */
-    readonly seen: readonly unknown[];
-    /** Those of its operations. */
-    readonly ids: readonly unknown[];
-    /** For a string whose control has not seen the rejection: its text with the rejected words. */
-    readonly words?: string | undefined;
-}
 
 /** The edits of one field on which the service has not decided yet. */
 export class FieldEdit {
@@ -84,7 +71,7 @@ export class FieldEdit {
     }
 
     /** Returns what a rejection has to do with these edits. */
-    factsOf(rejected: RejectedEdit): Partial<Candidate> {
+    factsOf(rejected: RejectedEdit): Partial<Candidate<never>> {
         const { latest, repetition, retriedAfter, field } = this;
         const edits = this.among(rejected.edits);
         return {

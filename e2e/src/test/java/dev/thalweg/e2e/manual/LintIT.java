@@ -50,6 +50,17 @@ class LintIT {
     }
 
     @Test
+    void keepsTheModelOfFormsFromImportingItsUsers() throws IOException {
+        write("integrations/js/forms/field/field.ts", "export type Field = string;\n");
+        write("integrations/js/forms/model/new.ts", """
+                import type { Field } from "../field/field.ts";
+
+                export type Fields = Field[];
+                """);
+        assertThat(lint(1)).contains("model/new.ts", "no-restricted-imports");
+    }
+
+    @Test
     void checksTypesStrictly() throws IOException {
         write("web/new.ts", "export const name: string = null;\n");
         assertThat(lint(1)).contains("web/new.ts(1,14): error TS2322");
