@@ -1,8 +1,9 @@
 // Each event of a field's state machine, in each state.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { INITIAL, isRounded, next, problemIn } from "./node_modules/thalweg/forms/model/entry.js";
+import { INITIAL, isRounded, problemIn, waitsForRow } from "./node_modules/thalweg/forms/model/entry.js";
 import { BLOCKED, CHANGED, INCOMPLETE, INVALID, INVALID_VALUE, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/model/problems.js";
+import { next } from "./node_modules/thalweg/forms/model/transitions.js";
 import { LATE_WRITE } from "./node_modules/thalweg/internal/rejections.js";
 import { formProblem } from "./node_modules/thalweg/internal/wording.js";
 
@@ -15,13 +16,16 @@ const ENTRIES = {
     unfinished: { kind: "held", problem: UNFINISHED },
     "not-saved": { kind: "held", problem: BLOCKED },
 };
-const nameOf = (entry) => entry.problem?.code ?? (entry.paused ? "paused" : entry.verbatim ? "verbatim" : entry.kind);
+const nameOf = (entry) => entry.step ? `${entry.kind}:${nameOf(entry.step)}`
+    : entry.problem?.code ?? (entry.paused ? "paused" : entry.verbatim ? "verbatim" : entry.kind);
+/* The effects that only make the field read the stored value have a test of their own. */
+const withoutReading = (effects) => effects.filter(({ type }) => type !== "compare" && type !== "refresh");
 const LATE = { code: LATE_WRITE, reason: "late" };
-const script = (meaning) => ({ type: "script", text: "set", meaning });
-const rights = (enabled) => ({ type: "rights", enabled });
+const rights = (enabled) => ({ type: "read", enabled, value: "old", missing: false, isList: false, text: "mine" });
+const picked = (reportsLoss) => ({ type: "picked", reportsLoss });
 const rejected = (problem, sent) => ({ type: "rejected", problem, sent: { text: "mine", chosen: false, seen: ["old"], ...sent } });
 const refresh = (value, { pinned = true, missing = false } = {}) => [
-    { type: "read", value, missing, isList: false, text: "mine" },
+    { type: "read", enabled: true, value, missing, isList: false, text: "mine" },
     { type: "compared", result: value === "mine" ? "equal" : "different", changed: value !== "old", pinned, text: "mine" },
 ];
 
@@ -62,9 +66,10 @@ const TABLE = {
         "=,showStored stored,showStored = = stored,giveBack,showStored = stored,giveBack,showStored"],
     "an equal value": [[refresh("mine")], "=,showStored stored,showStored = = stored,showStored stored,showStored stored,showStored"],
     "submitting after a new value": [[refresh("new"), "submit"], "= stored =,write =,write = = ="],
-    "the value of a script": [[script("value")], "unfinished"],
-    "the formatting of a script": [[script("forSave")], "="],
-    "a lost option": [[{ type: "optionLost", text: "" }], "unfinished"],
+    "the value of a script": [["script"], "scripted:unfinished"],
+    "the formatting of a script": [[{ type: "prefill", text: "set" }], "prefilled:stored prefilled:verbatim = = = = ="],
+    "a lost option": [["optionLost"], "optionLost:unfinished"],
+    "the end of the binding": [["close"], "stored"],
 };
 
 const doubt = { problem: formProblem("ambiguous", "formMeanings", "2.000", "2", "2000"), readings: [{ text: "2.000" }, { text: "2000" }] };
@@ -130,7 +135,8 @@ const GROUPED_TABLE = {
     "Save with a doubtful text": [[finish("save", { doubt })], "=,write ambiguous =,showText,write ambiguous = editing,showText,write"],
     "another window or a hidden page": [["blur"], "= paused = = = ="],
     "a lock": [[rights(false)], "= paused = = = ="],
-    "the value of a script": [[script("value")], "editing"],
+    "the value of a script": [["script"], "editing"],
+    "a lost option": [["optionLost"], "optionLost:editing"],
     "a late Save": [["escape", refresh("new"), rejected(LATE)], "changed,showText"],
     "a Save that is late for another field": [["escape", rejected(LATE)], "staged,showText"],
     "an unlock": [[rights(false), rights(true)], "= paused,refocus = = = ="],
@@ -144,15 +150,54 @@ const GROUPED_TABLE = {
     "a rejection after further changes": [[rejected(INVALID)], "= = = = = invalid"],
 };
 
+const KIND_ENTRIES = {
+    "scripted:unfinished": { kind: "scripted", step: ENTRIES.unfinished },
+    "prefilled:stored": { kind: "prefilled", step: ENTRIES.stored, text: "set" },
+    "optionLost:unfinished": { kind: "optionLost", step: ENTRIES.unfinished },
+    "waitingWords:stored": { kind: "waitingWords", step: ENTRIES.stored, problem: OTHER_INVALID },
+};
+const KIND_TABLE = {
+    leaving: [["leave"], "="],
+    submitting: [["submit"], "= = = stored,release"],
+    Enter: [["enter"], "=,write = =,write ="],
+    Escape: [["escape"], "stored stored stored stored,release"],
+    "the end of the binding": [["close"], "stored stored stored stored,release"],
+    "the end of the string": [["stringEnded"], "= = = stored,release"],
+    typing: [["type"], "editing editing editing editing,release"],
+    "other choices": [[picked(false)], "= = unfinished ="],
+    "another text of a script": [["prefill"], "= stored = ="],
+    "a lock and an unlock": [[rights(false), rights(true)], "="],
+    "another rejection": [[{ type: "notice", problem: INVALID }], "="],
+    "a new value": [[refresh("new")], "= =,showStored = =,showStored"],
+    "Enter after a new value": [[refresh("new"), finish("enter")], "scripted:changed = optionLost:changed ="],
+    "that value is undone": [[refresh("new"), finish("enter"), refresh("old")], "= =,showStored = =,showStored"],
+};
+
+const SELECT_ENTRIES = {
+    "optionLost:editing": { kind: "optionLost", step: ENTRIES.editing },
+    "emptied:staged": { kind: "emptied", step: GROUPED_ENTRIES.staged },
+    staged: GROUPED_ENTRIES.staged,
+};
+const SELECT_TABLE = {
+    "a Save that another field stops": [["staged"], "optionLost:staged = ="],
+    "a Save of an empty required select": [[{ type: "written", problem: INVALID }], "optionLost:invalid emptied:invalid invalid"],
+    "a successful Save": [["written"], "stored"],
+    "the user's choice": [[picked(false), "choose"], "editing,write"],
+    "a script that reports an empty select": [[picked(true), "choose", "staged"], "emptied:staged staged staged"],
+    "such a script after Escape": [["escape", picked(true), "choose", "staged"], "staged"],
+};
+
 for (const [prefix, options, table, entries] of [
     ["", {}, TABLE, ENTRIES],
     ["questions: ", {}, QUESTION_TABLE, QUESTION_ENTRIES],
     ["with Save: ", { grouped: true }, GROUPED_TABLE, GROUPED_ENTRIES],
+    ["not the user's value: ", {}, KIND_TABLE, KIND_ENTRIES],
+    ["a select with Save: ", { grouped: true }, SELECT_TABLE, SELECT_ENTRIES],
 ]) {
     for (const [name, [events, row]] of Object.entries(table)) {
         test(prefix + name, () => Object.entries(entries).forEach(([from, entry], index) => {
             const [state, effects] = play({ ...INITIAL, ...options, entry, stored: "old", seen: ["old"] }, events);
-            assert.equal([nameOf(state.entry), ...effects.map(({ type }) => type)].join(), (row.split(" ")[index] ?? row).replace("=", from), `from ${from}`);
+            assert.equal([nameOf(state.entry), ...withoutReading(effects).map(({ type }) => type)].join(), (row.split(" ")[index] ?? row).replace("=", from), `from ${from}`);
         }));
     }
 }
@@ -161,7 +206,7 @@ test("a value waits again when another user undoes the creation of its object", 
     const [created] = play({ ...INITIAL, entry: { kind: "held", problem: INCOMPLETE }, missing: true }, refresh("mine"));
     assert.equal(created.entry.kind, "stored");
     const [undone, effects] = next(created, refresh(undefined, { missing: true })[0]);
-    assert.deepEqual([undone.entry.problem, effects.at(-1)], [INCOMPLETE, { type: "showText", text: "mine" }]);
+    assert.deepEqual([undone.entry.problem, withoutReading(effects).at(-1)], [INCOMPLETE, { type: "showText", text: "mine" }]);
 });
 
 test("a field is marked only while it has the value that makes its row invalid", () => {
@@ -171,17 +216,28 @@ test("a field is marked only while it has the value that makes its row invalid",
         [INVALID, undefined, INVALID, undefined, INVALID]);
 });
 
-test("only a select that has lost its option may be emptied by a script", () => {
-    const optionAfter = (...events) => play(INITIAL, events)[0].option;
-    const [lost, reported] = [{ type: "optionLost", text: "" }, { type: "picked", reportsLoss: true }];
-    assert.deepEqual([optionAfter(lost, reported), optionAfter(reported), optionAfter(lost, "picked"), optionAfter(lost, "escape", reported)],
-        ["emptied", undefined, undefined, undefined]);
+test("rejected words wait until they are written, discarded or returned", () => {
+    const [waiting, effects] = next(INITIAL, { type: "wordsRejected", problem: OTHER_INVALID, words: "mine" });
+    assert.deepEqual(effects, [{ type: "hold", words: "mine" }]);
+    const [locked] = next(waiting, rights(false));
+    assert.deepEqual([problemIn(locked), waitsForRow(locked)], [OTHER_INVALID, true]);
+    assert.deepEqual(["submit", "escape", "close", "stringEnded"].map((type) => next(waiting, { type })[1][0].how),
+        ["write", "discard", "return", "return"]);
+});
+
+test("the field reads the stored value when an entered one ends, and compares it before the user goes on", () => {
+    const editing = { ...INITIAL, entry: ENTRIES.editing, stored: "old", seen: ["old"] };
+    for (const type of ["written", "chosen", "revert", "escape"]) {
+        assert.deepEqual(next(editing, { type })[1], [{ type: "refresh" }], type);
+    }
+    assert.deepEqual(next({ ...editing, enabled: false }, refresh("new")[0])[1],
+        [{ type: "compare", changed: true, text: "mine" }, { type: "refocus" }]);
 });
 
 test("waiting ticks follow the ticks and unticks of others", () => {
     const waiting = { ...INITIAL, entry: { kind: "held", problem: OTHER_INVALID }, stored: ["a", "b"], seen: [["a", "b"]] };
-    const [, effects] = next(waiting, { type: "read", value: ["a", "c"], missing: false, isList: true, text: "b\nd" });
-    assert.deepEqual(effects, [{ type: "showText", text: "c\nd" }]);
+    const [, effects] = next(waiting, { type: "read", enabled: true, value: ["a", "c"], missing: false, isList: true, text: "b\nd" });
+    assert.deepEqual(withoutReading(effects), [{ type: "showText", text: "c\nd" }]);
 });
 
 test("rejected ticks add up with those that have arrived, without a question", () => {

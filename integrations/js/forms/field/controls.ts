@@ -15,10 +15,12 @@ import { insertAfter, Note, setAttribute, setEnabled } from "../browser/marks.js
 import { asRendered, isChosenEarly, isRevisited, isTypedEarly } from "../browser/rendered.js";
 import { announceUpdate, changeValues, isUpdating } from "../browser/widgets.js";
 import type { Form } from "../form.js";
-import { isRounded, withChanges } from "../model/entry.js";
+import { isRounded, type Entry } from "../model/entry.js";
+import type { WordsEffect } from "../model/events.js";
 import { mergeWords } from "../model/merge.js";
 import { CHANGED, UNFINISHED } from "../model/problems.js";
 import { isNode, snapshot, withValue, type Slot } from "../model/sources.js";
+import { withChanges } from "../model/steps.js";
 import {
     choiceStates,
     chosenIn,
@@ -70,8 +72,15 @@ export class ControlField extends Field {
     #byKey = false;
     #message = "";
     #text: TextControl | undefined;
-    /* While the words in that text wait for an invalid row: why, and what counts them as unsaved. */
-    #heldWords: { readonly problem: Problem; readonly stop: Unsubscribe } | undefined;
+    /* Stops counting the words that wait in that text as unsaved. */
+    #stopCounting: Unsubscribe | undefined;
+    /*
+     * The choices when the controls last showed the stored value; undefined if they must show it anew. A click checks a control before
+     * `change` reports that, and a framework can render in between. So choices are shown again only if they or the value differ.
+     */
+    #choices: readonly unknown[] | undefined;
+    /* The latest text of a script, unless the entry tells about it. A text that was taken for formatting must not count at the next look. */
+    #judged: string | undefined;
     /* Whether the first refresh must leave the text alone. Setting it again would lose a composition, or the point of "12." */
     #keepsEarlyText = false;
 
@@ -121,7 +130,7 @@ export class ControlField extends Field {
             this.#keepEarlyChoice(chosen.now, chosen.rendered, isReliable);
         } else if (chosen && isReliable && !sameJson(chosen.now, chosen.rendered) && this.#takesDefault()) {
             this.#showChosen(chosen.now);
-            this.advance({ type: "script", text: this.text, meaning: "forSave" });
+            this.handle({ type: "prefill", text: this.text });
         }
         form.page.add(this);
         if (
@@ -143,7 +152,7 @@ export class ControlField extends Field {
         const slot = this.slot()!;
         const isScripted = !this.#text && !this.focused && !mayHaveEdited(control);
         if (isScripted && (isFormatting(control, slot) || (isReliable && this.#takesDefault()))) {
-            return void this.advance({ type: "script", text, meaning: "forSave" });
+            return this.handle({ type: "prefill", text });
         }
         const wasSeen =
             stored === rendered || (!this.#text && sameJson(parseText(rendered, control, slot), { value: slot.get() }));
@@ -179,15 +188,24 @@ export class ControlField extends Field {
 
     #choose(control: Control, reportsLoss = false): void {
         this.#control = control;
-        this.advance({ type: "picked", reportsLoss });
-        this.choose((slot) => parse(this.controls, control, slot, this.state.option !== "emptied"));
+        this.#picked(reportsLoss);
+        this.choose((slot) => parse(this.controls, control, slot, this.#kind !== "emptied"));
+    }
+
+    #picked(reportsLoss: boolean): void {
+        this.#choices = undefined;
+        this.handle({ type: "picked", reportsLoss });
     }
 
     #showChosen(values: readonly string[]): void {
         changeValues(this.controls, () => showChosen(this.controls, values));
         this.#control = this.controls.find((control) => (control as HTMLInputElement).checked) ?? this.#control;
-        this.advance({ type: "picked", reportsLoss: false });
+        this.#picked(false);
         announceUpdate(this.#control);
+    }
+
+    get #kind(): Entry["kind"] {
+        return this.state.entry.kind;
     }
 
     /** Whether a script has changed the value without an event. */
@@ -199,7 +217,7 @@ export class ControlField extends Field {
 
     /** Whether the user is being asked about such a value. */
     get marked(): boolean {
-        return this.state.scripted?.use === "ask" && this.problem === UNFINISHED;
+        return (this.#kind === "scripted" || this.#kind === "optionLost") && this.problem === UNFINISHED;
     }
 
     /**
@@ -215,7 +233,7 @@ export class ControlField extends Field {
         const isChanged = this.typed
             ? this.isOverwritten
             : this.changedSilently && (!isChoice(control) || this.#hasSameChoices());
-        if (!isChanged || text === this.state.scripted?.text || isUpdating(control)) {
+        if (!isChanged || text === this.#judged || this.#isPrefilled || isUpdating(control)) {
             return false;
         }
         const { group } = this;
@@ -223,18 +241,29 @@ export class ControlField extends Field {
         const isExempt = control.matches(":disabled") || (!group && (this.focused || control.hasAttribute("readonly")));
         const counts = !ignores && slot && !isExempt && !sameJson(this.parse(slot), { value: snapshot(slot.get()) });
         if (!counts || isFormatting(control, slot)) {
-            this.advance({
-                type: "script",
-                text,
-                meaning: counts || (!this.typed && this.#takesDefault()) ? "forSave" : "none",
-            });
+            if (!this.typed && (counts || this.#takesDefault())) {
+                this.#judged = undefined;
+                this.handle({ type: "prefill", text });
+            } else {
+                this.#noteJudged(text);
+            }
             return false;
         }
-        this.handle({ type: "script", text, meaning: "value" });
+        this.#judged = group && text;
+        this.#choices = undefined;
+        this.handle({ type: "script" });
         if (group && !this.focused) {
             this.leave();
         }
         return true;
+    }
+
+    /* Call it when the controls get a text that is not for Save: one of a script, or with undefined the stored value. */
+    #noteJudged(text: string | undefined): void {
+        this.#judged = text;
+        if (this.#kind === "prefilled") {
+            this.handle({ type: "prefill" });
+        }
     }
 
     /* Whether Save stores what a script puts into the controls at any time. It cannot be the formatting of a stored value. */
@@ -250,7 +279,7 @@ export class ControlField extends Field {
 
     /* Shows the stored value again if its option has returned, or if a marked text has turned out to be that value. */
     #dropScripted(): void {
-        const isLost = this.state.option === "lost";
+        const isLost = this.#kind === "optionLost";
         const slot = this.marked || (isLost && !this.group?.writing.includes(this)) ? this.slot() : undefined;
         if (
             slot &&
@@ -262,20 +291,20 @@ export class ControlField extends Field {
 
     override refresh(): void {
         // The stored value would replace a default that no look has found yet.
-        if (!this.typed && this.state.choices && this.#takesDefault()) {
+        if (!this.typed && this.#choices && this.#takesDefault()) {
             this.noteSilentChange(true);
         }
         super.refresh();
         this.#dropScripted();
     }
 
-    get #isForSave(): boolean {
-        const { scripted } = this.state;
-        return scripted?.use === "save" && scripted.text === this.text;
+    get #isPrefilled(): boolean {
+        const { entry } = this.state;
+        return entry.kind === "prefilled" && entry.text === this.text;
     }
 
     override prepare(): void {
-        if (this.#isForSave && !this.typed) {
+        if (this.#isPrefilled && !this.typed) {
             this.beginTyping();
         }
         super.prepare();
@@ -289,7 +318,7 @@ export class ControlField extends Field {
 
     #hasSameChoices(): boolean {
         const choices = choiceStates(this.controls);
-        const shown = this.state.choices;
+        const shown = this.#choices;
         return choices.length === shown?.length && choices.every((each, i) => each === shown[i]);
     }
 
@@ -315,7 +344,6 @@ export class ControlField extends Field {
         const typed = () => {
             if (!this.#text && !isChoice(control)) {
                 this.#control = control;
-                this.advance({ type: "input" });
                 this.type();
             }
         };
@@ -427,7 +455,7 @@ export class ControlField extends Field {
 
     protected override parse(slot: Slot): Parsed | undefined {
         const control = this.#control;
-        if (this.state.option === "lost" && !control.isConnected) {
+        if (this.#kind === "optionLost" && !control.isConnected) {
             // The user has entered nothing that could be returned.
             return undefined;
         }
@@ -437,7 +465,7 @@ export class ControlField extends Field {
         }
         return !isChoice(control) && control.value === this.shown && !control.validity.badInput
             ? undefined
-            : parse(this.controls, control, slot, this.state.option !== "emptied");
+            : parse(this.controls, control, slot, this.#kind !== "emptied");
     }
 
     /** Returns the string that a value is or refers to; null if it is a handle of something else, or of nothing yet. */
@@ -467,13 +495,16 @@ export class ControlField extends Field {
             if (this.typed) {
                 this.giveBack(this.text);
             }
-            this.#closeText();
+            if (this.#text) {
+                this.handle({ type: "stringEnded" });
+                this.#text.close();
+            }
             this.#text = text
                 ? new TextControl(
                       control as HTMLInputElement,
                       text,
                       (edit) => this.#editText(edit),
-                      () => this.#holdWords(),
+                      () => this.#countWords(),
                   )
                 : undefined;
             if (this.typed) {
@@ -496,50 +527,38 @@ export class ControlField extends Field {
         return !problem;
     }
 
-    override get problem(): Problem | undefined {
-        return this.#heldWords?.problem ?? super.problem;
-    }
-
-    override get waitsForRow(): boolean {
-        return this.#heldWords !== undefined || super.waitsForRow;
-    }
-
     override reject(problem: Problem | undefined, takenBack: boolean): void {
         const waits = this.#text !== undefined && takenBack && problem?.code === INVALID_ROW;
         if (waits) {
-            this.#text!.hold(this.scope.page.pending.of("field", this)?.latest?.words);
-            this.#holdWords(problem);
+            this.handle({
+                type: "wordsRejected",
+                problem,
+                words: this.scope.page.pending.of("field", this)?.latest?.words,
+            });
         }
         super.reject(waits ? undefined : problem, takenBack);
     }
 
-    override finish(): void {
-        this.#releaseWords(true);
-        super.finish();
-    }
-
-    #holdWords(problem = this.#heldWords!.problem): void {
-        const previous = this.#heldWords;
-        this.#heldWords = { problem, stop: this.scope.page.unsaved.wait(this.detached(this.text)) };
-        previous?.stop();
-    }
-
-    #releaseWords(writes: boolean): void {
-        const held = this.#heldWords;
+    protected override moveWords(effect: WordsEffect): void {
+        if (effect.type === "hold") {
+            this.#text!.hold(effect.words);
+            return this.#countWords();
+        }
         const { text } = this;
-        this.#heldWords = undefined;
-        if (held && !this.#text!.release(writes) && writes) {
+        const stop = this.#stopCounting!;
+        if (effect.how === "return") {
+            this.giveBack(text, "reasonFormEnded");
+        }
+        if (!this.#text!.release(effect.how === "write") && effect.how === "write") {
             this.giveBack(text);
         }
-        held?.stop();
+        stop();
     }
 
-    #closeText(): void {
-        if (this.#heldWords) {
-            this.giveBack(this.text, "reasonFormEnded");
-            this.#releaseWords(false);
-        }
-        this.#text?.close();
+    #countWords(): void {
+        const stop = this.#stopCounting;
+        this.#stopCounting = this.scope.page.unsaved.wait(this.detached(this.text));
+        stop?.();
     }
 
     protected override showStored(slot: Slot, changed: boolean): void {
@@ -548,7 +567,7 @@ export class ControlField extends Field {
             this.shown = textOf(this.#control, slot);
         } else if (
             !this.#text &&
-            (changed || (!this.#isForSave && !(isChoice(controls[0]!) && this.#hasSameChoices())))
+            (changed || (!this.#isPrefilled && !(isChoice(controls[0]!) && this.#hasSameChoices())))
         ) {
             const before = this.text;
             const { selects } = this.scope.page;
@@ -560,7 +579,8 @@ export class ControlField extends Field {
                 this.scope.allows(this.name)
             ) {
                 this.shown = stored;
-                return this.handle({ type: "optionLost", text: before });
+                this.#choices = undefined;
+                return this.handle({ type: "optionLost" });
             }
             changeValues(controls, () => show(controls, slot));
             if (this.#control.type === "select-one") {
@@ -568,7 +588,11 @@ export class ControlField extends Field {
             }
             displaysOf(this.scope.container).onShown?.(this, this.text, slot);
             // A listener can add the option for a new value.
-            this.advance({ type: "shown", choices: choiceStates(controls), changed });
+            this.#choices = choiceStates(controls);
+            // Otherwise a mask may format the same value again.
+            if (changed || this.group) {
+                this.#noteJudged(undefined);
+            }
             this.#byKey = false;
             this.#announce(changed && !this.writing, this.text !== before);
             this.shown = this.text;
@@ -595,7 +619,7 @@ export class ControlField extends Field {
     }
 
     override discard(): void {
-        this.#releaseWords(false);
+        this.#choices = undefined;
         this.scope.page.selects.noteShown(this, "");
         super.discard();
         // The reset of a form empties the inputs that a widget has added.
@@ -644,6 +668,6 @@ export class ControlField extends Field {
         super.close();
         this.controls.forEach((control) => bound.get(control) === this && bound.set(control, undefined));
         this.#closed.abort();
-        this.#closeText();
+        this.#text?.close();
     }
 }

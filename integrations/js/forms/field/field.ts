@@ -11,23 +11,21 @@ import { keepingSelection } from "../browser/selection.js";
 import { keysIn } from "../browser/unreadable.js";
 import {
     competes,
+    heldFor,
     INITIAL,
     isOutdated,
     isRefused,
     isWritable,
-    next,
     problemIn,
     questionOf,
+    stepOf,
     waitsForRow,
-    type Effect,
-    type EntryEvent,
     type EntryState,
-    type Finished,
-    type Findings,
-    type Sent,
 } from "../model/entry.js";
+import type { Compare, Effect, EntryEvent, Findings, Finished, Sent, WordsEffect } from "../model/events.js";
 import { BLOCKED, CHANGED, isDoubt, KEEP, UNFINISHED, withoutEnter } from "../model/problems.js";
 import { snapshot, withValue, type Slot } from "../model/sources.js";
+import { next } from "../model/transitions.js";
 import { hasPartialYear, textFor, textOf, write, type Control, type Parsed } from "../model/values.js";
 import type { Problem } from "../options.js";
 import type { FieldEdit } from "../saving/sent.js";
@@ -45,7 +43,7 @@ interface Rejection {
 
 /** One field of a node or a map. It performs the effects of its state machine, and subclasses connect it to controls. */
 export abstract class Field extends FieldBase {
-    #state = INITIAL;
+    #state: EntryState = INITIAL;
     /** Whether an edit of this field is running. */
     protected writing = false;
     #visit: Visit | undefined;
@@ -68,7 +66,7 @@ export abstract class Field extends FieldBase {
 
     /** Whether the value needs nothing but the button of its group. */
     get staged(): boolean {
-        return this.#state.enabled && this.#state.entry.kind === "staged";
+        return this.#state.enabled && stepOf(this.#state).kind === "staged";
     }
 
     /** Whether the value has returned to its control, because a linked table has refused it. */
@@ -78,9 +76,8 @@ export abstract class Field extends FieldBase {
 
     /** Whether a script has replaced a rejected text. */
     protected get isOverwritten(): boolean {
-        const { entry } = this.#state;
         const returned = this.#rejection?.returned;
-        return entry.kind === "held" && entry.problem === returned?.problem && this.text !== returned.text;
+        return returned !== undefined && heldFor(this.#state) === returned.problem && this.text !== returned.text;
     }
 
     /** Whether it has the same problem as after its latest rejection. */
@@ -89,7 +86,7 @@ export abstract class Field extends FieldBase {
     }
 
     override get typed(): boolean {
-        return this.#state.entry.kind !== "stored";
+        return stepOf(this.#state).kind !== "stored";
     }
 
     /** Whether the value is written when the user has finished it. */
@@ -136,61 +133,59 @@ export abstract class Field extends FieldBase {
         return this.#visit;
     }
 
-    /** Changes the state without performing the effects, which it returns. */
-    protected advance(event: EntryEvent): readonly Effect[] {
+    /** The only way to change the state. It performs the effects, which can cause further events, and shows the result. */
+    protected handle(event: EntryEvent): void {
         const grouped = this.rememberGroup() !== undefined;
         // The state changes before each write.
         this.checkSecret();
         const [state, effects] = next({ ...this.#state, grouped }, event);
         this.#state = state;
-        return effects;
-    }
-
-    #perform(effects: readonly Effect[]): void {
-        for (const effect of effects) {
-            switch (effect.type) {
-                case "write":
-                    this.#writeTyped();
-                    break;
-                case "finish":
-                    this.finish();
-                    break;
-                case "writeChoice":
-                    this.advance({ type: "chosen", problem: this.#write(this.slot()!, effect.parsed, this.text) });
-                    this.refresh();
-                    break;
-                case "showStored": {
-                    const slot = this.slot();
-                    if (slot) {
-                        keepingSelection(effect.changed ? this.#selecting() : undefined, () =>
-                            this.showStored(slot, effect.changed),
-                        );
-                    }
-                    break;
-                }
-                case "showText":
-                    keepingSelection(this.#selecting(), () => (this.text = effect.text));
-                    break;
-                case "giveBack":
-                    this.giveBack(effect.text);
-                    break;
-                case "refocus":
-                    if (this.editing) {
-                        this.#continueIn(this.element);
-                    }
-                    break;
-            }
+        effects.forEach((effect) => this.#perform(effect));
+        // The event `compared` has shown the result of that one.
+        if (event.type !== "read") {
+            this.#show();
         }
     }
+
+    #perform(effect: Effect): void {
+        switch (effect.type) {
+            case "write":
+                return this.#writeTyped();
+            case "writeChoice":
+                return this.handle({ type: "chosen", problem: this.#write(this.slot()!, effect.parsed, this.text) });
+            case "finish":
+                return this.finish();
+            case "refresh":
+                return this.refresh();
+            case "compare":
+                return this.#compareWithStored(effect);
+            case "showStored": {
+                const slot = this.slot();
+                return (
+                    slot &&
+                    keepingSelection(effect.changed ? this.#selecting() : undefined, () =>
+                        this.showStored(slot, effect.changed),
+                    )
+                );
+            }
+            case "showText":
+                return keepingSelection(this.#selecting(), () => (this.text = effect.text));
+            case "giveBack":
+                return this.giveBack(effect.text);
+            case "refocus":
+                return this.editing ? this.#continueIn(this.element) : undefined;
+            default:
+                // A new effect without a case does not compile here.
+                return this.moveWords?.(effect);
+        }
+    }
+
+    /** Only a field whose control can show a string has it, because only such a field reports `wordsRejected`. */
+    protected moveWords?(effect: WordsEffect): void;
 
     /* Returns the control whose selection a change must keep, unless the user is causing it. A component need not report its focus. */
     #selecting(): Element | undefined {
         return isUserEvent() ? undefined : this.controls.length > 0 ? this.controls.find(isActive) : activeElement();
-    }
-
-    protected handle(event: EntryEvent): void {
-        this.#perform(this.advance(event));
-        this.#show();
     }
 
     #show(): void {
@@ -290,9 +285,10 @@ export abstract class Field extends FieldBase {
     endStaged(ids: readonly string[] | undefined): void {
         if (ids) {
             this.#wrote(this.text, ids);
-            this.advance({ type: "written", problem: undefined });
+            this.handle({ type: "written", problem: undefined });
+        } else {
+            this.refresh();
         }
-        this.refresh();
     }
 
     /* Returns another field of the node if its entered value can go into the same edit. */
@@ -313,7 +309,7 @@ export abstract class Field extends FieldBase {
     claimEqual(): void {
         const { own, stored } = this.#state;
         if (own && !this.typed && this.isNested && !this.group) {
-            this.advance({ type: "sent", value: stored });
+            this.handle({ type: "sent", value: stored });
             // The binding can end in a listener, which must not edit.
             queueMicrotask(() =>
                 this.scope.attempt(this.name, () => {
@@ -373,8 +369,7 @@ export abstract class Field extends FieldBase {
         if (!slot || passes || this.parse(slot)) {
             this.beginTyping();
         } else {
-            this.advance({ type: "revert" });
-            this.refresh();
+            this.handle({ type: "revert" });
         }
     }
 
@@ -395,27 +390,22 @@ export abstract class Field extends FieldBase {
         }
         const slot = this.slot();
         const enabled = this.accepts(slot) && slot !== undefined && !slot.fixed && this.scope.allows(this.name);
-        const whenEnabled = this.advance({ type: "rights", enabled });
         const value = snapshot(slot?.get());
-        const changed = !sameJson(value, this.#state.stored);
         const missing = slot ? slot.missing === true : this.#state.missing;
         const text = this.typed ? this.text : "";
-        this.#perform(this.advance({ type: "read", value, missing, isList: slot?.type === "array", text }));
-        if (changed && !this.writing && !this.#pending?.isLatest(value)) {
+        this.handle({ type: "read", enabled, value, missing, isList: slot?.type === "array", text });
+    }
+
+    #compareWithStored({ changed, text }: Compare): void {
+        if (changed && !this.writing && !this.#pending?.isLatest(this.#state.stored)) {
             // These steps would replace the value of another user.
             undoOf(this.element)?.[this.typed ? "forgetEarlier" : "clear"]();
         }
-        this.handle({
-            type: "compared",
-            result: this.#compare(),
-            changed,
-            pinned: this.focused || this.unreadable !== undefined,
-            text,
-        });
+        const pinned = this.focused || this.unreadable !== undefined;
+        this.handle({ type: "compared", result: this.#compare(), changed, pinned, text });
         if (!this.typed) {
             undoOf(this.element)?.saved(this.shown);
         }
-        this.#perform(whenEnabled);
     }
 
     /* Lets the user go on typing. If they are elsewhere by now, only they can tell whether the value is complete. */
@@ -461,11 +451,10 @@ export abstract class Field extends FieldBase {
                 if (this.group && this.#compare() === "different") {
                     // The user has now seen the stored value, so going back to an earlier one is a change.
                     this.shown = textOf(this.typedInto, slot);
-                    return void this.advance({ type: "staged" });
+                    return this.handle({ type: "staged" });
                 }
             }
-            this.advance({ type: "written", problem: parsed && this.#write(slot, parsed, this.text) });
-            this.refresh();
+            this.handle({ type: "written", problem: parsed && this.#write(slot, parsed, this.text) });
         }
     }
 
@@ -552,7 +541,7 @@ export abstract class Field extends FieldBase {
     #wrote(text: string | undefined, ids: readonly string[], seen = this.#state.seen): void {
         const { page } = this.scope;
         const value = snapshot(this.slot()?.get());
-        this.advance({ type: "sent", value });
+        this.handle({ type: "sent", value });
         page.pending.editOf(this).add({ text, value, chosen: this.chosen, seen, ids });
         page.wrote(this);
     }
@@ -571,8 +560,7 @@ export abstract class Field extends FieldBase {
     discard(): void {
         this.scope.page.repetition.discard(this);
         this.clearUnreadable();
-        this.advance({ type: "escape" });
-        this.refresh();
+        this.handle({ type: "escape" });
     }
 
     /** Shows a rejection, and returns a value that was taken back to its control. */
@@ -670,12 +658,13 @@ export abstract class Field extends FieldBase {
         const { scope } = this;
         scope.page.checkRow(this);
         this.claimEqual();
-        const { entry, enabled, seen } = this.#state;
+        const { enabled, seen } = this.#state;
         const slot = this.slot();
         const parsed = this.typed && slot ? this.parse(slot) : undefined;
         if (this.typed && (parsed || !slot)) {
             const element = this.focused || !enabled || isActive(this.element) ? this.element : undefined;
-            const problem = entry.kind === "held" && entry.problem !== BLOCKED ? entry.problem : undefined;
+            const held = heldFor(this.#state);
+            const problem = held === BLOCKED ? undefined : held;
             const cause = slot && !scope.source.removed() ? "reasonFormEnded" : undefined;
             const unreadable = this.#keys ? { control: this.element!, value: this.kept() } : undefined;
             scope.page.unsaved.interrupt(
@@ -687,9 +676,8 @@ export abstract class Field extends FieldBase {
         undoOf(this.element)?.clear();
         this.#visit?.end();
         this.#visit = undefined;
-        this.#state = INITIAL;
         scope.page.remove(this);
-        this.#show();
+        this.handle({ type: "close" });
         this.setEditors([]);
     }
 }

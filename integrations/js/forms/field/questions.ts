@@ -3,7 +3,8 @@
 import { sameJson } from "../../internal/json.js";
 import { isSecret } from "../../internal/secrets.js";
 import { formProblem } from "../../internal/wording.js";
-import { competes, type Doubt, type EntryState, type Findings, type Unnoticed } from "../model/entry.js";
+import { competes, type EntryState, type Unnoticed } from "../model/entry.js";
+import type { Doubt, Findings } from "../model/events.js";
 import { mergeWords } from "../model/merge.js";
 import { DISCARD, KEEP_BOTH, ROW_DISPLACED, SAVE } from "../model/problems.js";
 import type { Slot } from "../model/sources.js";

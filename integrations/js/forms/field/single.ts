@@ -14,6 +14,7 @@ import { ruleOutDismissal } from "../browser/dismissal.js";
 import { currentEvent, segmentsOf, type Visit } from "../browser/focus.js";
 import { guard } from "../browser/guards.js";
 import { sameAnswers } from "../browser/marks.js";
+import { stepOf } from "../model/entry.js";
 import { INVALID } from "../model/problems.js";
 import { isNode, snapshot, valueSource, type Slot } from "../model/sources.js";
 import { editsDate, isDate, isTyping, parseValue, textOf, type Control, type Parsed } from "../model/values.js";
@@ -88,8 +89,8 @@ class ValueField extends Field {
 
     /** Whether the component has the user's own text, which may be stored already. */
     get showsInput(): boolean {
-        const { entry } = this.state;
-        return entry.kind !== "stored" || entry.verbatim === true;
+        const step = stepOf(this.state);
+        return step.kind !== "stored" || step.verbatim === true;
     }
 
     override get place(): Element | undefined {

@@ -14,7 +14,7 @@ import { isBound } from "../field/controls.js";
 import { keptOf } from "../field/origin.js";
 import { answersTo, doubtOf } from "../field/questions.js";
 import type { Form } from "../form.js";
-import type { Doubt } from "../model/entry.js";
+import type { Doubt } from "../model/events.js";
 import { REQUIRED, withoutEnter } from "../model/problems.js";
 import { endsWithName } from "../model/rejections.js";
 import { rowContent, rowSlot, withValue, type Slot } from "../model/sources.js";

@@ -2,7 +2,7 @@ import { placesOf } from "../../internal/hooks.js";
 import { sameJson } from "../../internal/json.js";
 import type { RejectedEdit, UnsentEdit } from "../../thalweg.js";
 import type { Field } from "../field/field.js";
-import type { Sent } from "../model/entry.js";
+import type { Sent } from "../model/events.js";
 import { isEditOf, touches, writesOf } from "../model/operations.js";
 import type { Candidate } from "../model/rejections.js";
 import { snapshot } from "../model/sources.js";
