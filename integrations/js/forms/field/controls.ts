@@ -44,8 +44,9 @@ import {
 import type { Answer, Problem } from "../options.js";
 import type { Interrupted } from "../saving/unsaved.js";
 import { markThreads } from "../threads.js";
-import { Field } from "./field.js";
+import type { Field } from "./field.js";
 import { enteredIn, offerOf } from "./proposals.js";
+import { RecoveringField } from "./recovery.js";
 import { isTextControl, TextControl } from "./text.js";
 
 /* The controls whose value comes from a binding, not from a user who has typed before the document was open, with their present field. */
@@ -62,7 +63,7 @@ const mayHaveEdited = (control: Control) =>
     !globalThis.CSS?.supports?.("selector(:user-valid)") || control.matches(":user-valid, :user-invalid");
 
 /** The controls of a form that have one name. */
-export class ControlField extends Field {
+export class ControlField extends RecoveringField {
     readonly #closed = new AbortController();
     readonly #error: Note;
     readonly #editors: Note;

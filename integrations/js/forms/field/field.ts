@@ -8,13 +8,9 @@ import { keepDialogOpen } from "../browser/dismissal.js";
 import { currentEvent, isUserEvent, Visit, type segmentsOf } from "../browser/focus.js";
 import { undoOf } from "../browser/guards.js";
 import { keepingSelection } from "../browser/selection.js";
-import { keysIn } from "../browser/unreadable.js";
 import {
-    competes,
-    heldFor,
     INITIAL,
     isOutdated,
-    isRefused,
     isWritable,
     problemIn,
     questionOf,
@@ -23,37 +19,26 @@ import {
     type EntryState,
 } from "../model/entry.js";
 import type { Compare, Effect, EntryEvent, Findings, Finished, Sent, WordsEffect } from "../model/events.js";
-import { BLOCKED, CHANGED, isDoubt, KEEP, UNFINISHED, withoutEnter } from "../model/problems.js";
-import { snapshot, withValue, type Slot } from "../model/sources.js";
+import { CHANGED, isDoubt, KEEP, UNFINISHED, withoutEnter } from "../model/problems.js";
+import { snapshot, type Slot } from "../model/sources.js";
 import { next } from "../model/transitions.js";
-import { hasPartialYear, textFor, textOf, write, type Control, type Parsed } from "../model/values.js";
+import { hasPartialYear, textOf, write, type Control, type Parsed } from "../model/values.js";
 import type { Problem } from "../options.js";
-import type { FieldEdit } from "../saving/sent.js";
 import type { Interrupted } from "../saving/unsaved.js";
 import { FieldBase } from "./field-base.js";
 import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
 
-/** The latest rejection of a field. */
-interface Rejection {
-    /** The problem that the field had afterwards. */
-    readonly shown: Problem | undefined;
-    /** The text that has last returned to the controls, with its reason. */
-    readonly returned: { readonly problem: Problem; readonly text: string } | undefined;
-}
-
-/** One field of a node or a map. It performs the effects of its state machine, and subclasses connect it to controls. */
+/**
+ * One field of a node or a map. It performs the effects of its state machine, and subclasses connect it to controls.
+ * `RecoveringField` has the abstract methods at its end.
+ */
 export abstract class Field extends FieldBase {
     #state: EntryState = INITIAL;
     /** Whether an edit of this field is running. */
     protected writing = false;
     #visit: Visit | undefined;
-    #rejection: Rejection | undefined;
     /* With the state that each has seen. */
     readonly #watchers = new Map<() => void, EntryState>();
-
-    get #pending(): FieldEdit | undefined {
-        return this.scope.page.pending.of("field", this);
-    }
 
     protected get state(): EntryState {
         return this.#state;
@@ -67,22 +52,6 @@ export abstract class Field extends FieldBase {
     /** Whether the value needs nothing but the button of its group. */
     get staged(): boolean {
         return this.#state.enabled && stepOf(this.#state).kind === "staged";
-    }
-
-    /** Whether the value has returned to its control, because a linked table has refused it. */
-    get refused(): boolean {
-        return isRefused(this.#state) && !this.isOverwritten;
-    }
-
-    /** Whether a script has replaced a rejected text. */
-    protected get isOverwritten(): boolean {
-        const returned = this.#rejection?.returned;
-        return returned !== undefined && heldFor(this.#state) === returned.problem && this.text !== returned.text;
-    }
-
-    /** Whether it has the same problem as after its latest rejection. */
-    get showsRejection(): boolean {
-        return this.problem !== undefined && this.problem === this.#rejection?.shown;
     }
 
     override get typed(): boolean {
@@ -173,7 +142,7 @@ export abstract class Field extends FieldBase {
             case "giveBack":
                 return this.giveBack(effect.text);
             case "refocus":
-                return this.editing ? this.#continueIn(this.element) : undefined;
+                return this.editing ? this.continueIn(this.element) : undefined;
             default:
                 // A new effect without a case does not compile here.
                 return this.moveWords?.(effect);
@@ -397,19 +366,19 @@ export abstract class Field extends FieldBase {
     }
 
     #compareWithStored({ changed, text }: Compare): void {
-        if (changed && !this.writing && !this.#pending?.isLatest(this.#state.stored)) {
+        if (changed && !this.writing && !this.scope.page.pending.of("field", this)?.isLatest(this.#state.stored)) {
             // These steps would replace the value of another user.
             undoOf(this.element)?.[this.typed ? "forgetEarlier" : "clear"]();
         }
         const pinned = this.focused || this.unreadable !== undefined;
-        this.handle({ type: "compared", result: this.#compare(), changed, pinned, text });
+        this.handle({ type: "compared", result: this.compare(), changed, pinned, text });
         if (!this.typed) {
             undoOf(this.element)?.saved(this.shown);
         }
     }
 
     /* Lets the user go on typing. If they are elsewhere by now, only they can tell whether the value is complete. */
-    #continueIn(element: HTMLElement | undefined): void {
+    protected continueIn(element: HTMLElement | undefined): void {
         const focus = () => refocus(element) && (this.enter(element!), true);
         if (!focus()) {
             // A framework has yet to enable the control.
@@ -424,7 +393,7 @@ export abstract class Field extends FieldBase {
         return parsed && "value" in parsed ? parsed : undefined;
     }
 
-    #compare(): "equal" | "different" | "invalid" {
+    protected compare(): "equal" | "different" | "invalid" {
         const entered = this.entered();
         return !entered
             ? "invalid"
@@ -448,7 +417,7 @@ export abstract class Field extends FieldBase {
         if (slot && (this.#state.enabled || !parsed)) {
             if (parsed && "value" in parsed) {
                 this.#redirectUndo();
-                if (this.group && this.#compare() === "different") {
+                if (this.group && this.compare() === "different") {
                     // The user has now seen the stored value, so going back to an earlier one is a change.
                     this.shown = textOf(this.typedInto, slot);
                     return this.handle({ type: "staged" });
@@ -563,121 +532,41 @@ export abstract class Field extends FieldBase {
         this.handle({ type: "escape" });
     }
 
-    /** Shows a rejection, and returns a value that was taken back to its control. */
-    reject(problem: Problem | undefined, takenBack: boolean): void {
-        this.refresh();
-        const { latest, retriedAfter } = this.#pending ?? {};
-        // A choice that was held before the form has sent it again is held again.
-        const sent = takenBack && latest ? { ...latest, chosen: latest.chosen && !retriedAfter } : undefined;
-        let returned = this.#rejection?.returned;
-        if (takenBack) {
-            returned = problem && sent?.text !== undefined && !this.typed ? { problem, text: sent.text } : undefined;
-            // Each tick and each key is an edit of its own, so the next rejection can be about this field, too.
-            if ((sent?.text !== undefined && !Array.isArray(sent.value)) || !this.scope.container.dirty) {
-                this.scope.page.pending.set(this, undefined);
-            }
-        }
-        this.handle({ type: "rejected", problem, sent });
-        this.#rejection = { shown: this.problem, returned };
-    }
-
     /** Removes a rejection that is not about what the control shows, because a later edit may have resolved it. */
     clearRejection(): void {
         this.handle({ type: "notice", problem: undefined });
     }
 
-    /* The keys of a text that the browser does not reveal. No script can put them back into a control. */
-    get #keys(): string {
-        return this.typed && this.text === "" ? keysIn(this.element) : "";
+    /** Ends the binding. */
+    close(): void {
+        // The next binding can be for another record.
+        undoOf(this.element)?.clear();
+        this.#visit?.end();
+        this.#visit = undefined;
+        this.scope.page.remove(this);
+        this.handle({ type: "close" });
+        this.setEditors([]);
     }
+
+    /** Whether the value has returned to its control, because a linked table has refused it. */
+    abstract get refused(): boolean;
+
+    /** Whether it has the same problem as after its latest rejection. */
+    abstract get showsRejection(): boolean;
+
+    /** Shows a rejection, and returns a value that was taken back to its control. */
+    abstract reject(problem: Problem | undefined, takenBack: boolean): void;
 
     /** Returns the typed value with what is needed to find its field again. */
-    kept(): Kept {
-        return this.#keys ? this.detached(this.#keys) : this.#keptText();
-    }
-
-    #keptText(): Kept {
-        const { own } = this.#state;
-        const value = this.detached(own ?? this.text);
-        // In the next control, nothing but its question would tell that the value hides that of another user.
-        const asks = this.question === CHANGED;
-        const hides = competes(this.#state) && !asks;
-        if (this.scope.source.removed() || (hides && own !== undefined)) {
-            return value;
-        }
-        return {
-            ...(asks ? this.detached(this.text) : value),
-            key: this.key(),
-            context: hides ? undefined : this.context(),
-            competes: asks || undefined,
-        };
-    }
+    abstract kept(): Kept;
 
     /**
      * Counts the rejected value of an earlier page as its latest edit, and returns whether the controls can show that.
      *
      * @param isAlone whether no other value was in its edit. Otherwise a choice has waited for that one, and is not discarded
      */
-    recall(sent: Omit<Sent, "text" | "chosen">, isAlone = true): boolean {
-        const slot = this.slot()!;
-        const text = this.string
-            ? undefined
-            : textFor(
-                  this.controls.filter((each): each is Control => "validity" in each),
-                  withValue(slot, sent.value),
-              );
-        if (slot.fixed || this.group?.isHidden || !this.canShow(text ?? "")) {
-            return false;
-        }
-        // The device has kept the text of that value, too.
-        if (this.problem === UNFINISHED && sameJson(this.entered()?.value, sent.value)) {
-            this.discard();
-        }
-        this.scope.page.pending.editOf(this).recall({ ...sent, text, chosen: this.chosen && isAlone });
-        return true;
-    }
+    abstract recall(sent: Omit<Sent, "text" | "chosen">, isAlone?: boolean): boolean;
 
     /** Takes over a value that was typed into another binding of the field, and returns whether it could. */
-    resume({ text, problem, element, unreadable, seen = this.#state.seen }: Interrupted): boolean {
-        const control = unreadable?.control;
-        const lacksText = control && !(control.isConnected && (this.controls[0] ?? control) === control);
-        if (this.typed || this.string !== undefined || lacksText) {
-            return false;
-        }
-        this.text = text;
-        this.handle({ type: "restore", problem, seen });
-        if (problem && this.#compare() === "equal") {
-            this.discard();
-        } else if (element) {
-            this.#continueIn(this.successorOf(element));
-        }
-        return true;
-    }
-
-    close(): void {
-        const { scope } = this;
-        scope.page.checkRow(this);
-        this.claimEqual();
-        const { enabled, seen } = this.#state;
-        const slot = this.slot();
-        const parsed = this.typed && slot ? this.parse(slot) : undefined;
-        if (this.typed && (parsed || !slot)) {
-            const element = this.focused || !enabled || isActive(this.element) ? this.element : undefined;
-            const held = heldFor(this.#state);
-            const problem = held === BLOCKED ? undefined : held;
-            const cause = slot && !scope.source.removed() ? "reasonFormEnded" : undefined;
-            const unreadable = this.#keys ? { control: this.element!, value: this.kept() } : undefined;
-            scope.page.unsaved.interrupt(
-                { ...this.#keptText(), cause, problem, element, seen, unreadable, dialog: this.findDialog() },
-                () => this.clearUnreadable(),
-            );
-        }
-        // The next binding can be for another record.
-        undoOf(this.element)?.clear();
-        this.#visit?.end();
-        this.#visit = undefined;
-        scope.page.remove(this);
-        this.handle({ type: "close" });
-        this.setEditors([]);
-    }
+    abstract resume(interrupted: Interrupted): boolean;
 }

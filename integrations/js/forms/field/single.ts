@@ -23,8 +23,8 @@ import type { Group } from "../saving/group.js";
 import type { Interrupted } from "../saving/unsaved.js";
 import { checkOptions, Scope } from "../scope.js";
 import { markThreads } from "../threads.js";
-import { Field } from "./field.js";
 import { offerOf } from "./proposals.js";
+import { RecoveringField } from "./recovery.js";
 
 /* React ends a binding some time after it has removed the control. */
 const UNMOUNT_MILLIS = 1000;
@@ -47,7 +47,7 @@ function isChoosing(): boolean {
     return /click|mouse|pointer|touch/.test(event?.type ?? "") || (event as KeyboardEvent | undefined)?.key === "Enter";
 }
 
-class ValueField extends Field {
+class ValueField extends RecoveringField {
     /* What the component has passed while the user was typing. */
     input: unknown;
     /* The input that it came from. */
