@@ -254,3 +254,6 @@ export const setTextClass = (type: { readonly prototype: object }): void =>
 /** Gives `ThalwegClient.inMemory()` its service: JsInMemory. */
 export const setInMemoryService = (module: { readonly startService: unknown }): void =>
     void Reflect.set(globalThis, Symbol.for("thalweg.inMemory"), module);
+
+/** Returns the class of a tree's node. A field can have the name "constructor", so the node itself cannot be asked. */
+export const classOf = <S>(node: object): S => (Object.getPrototypeOf(node) as { constructor: S }).constructor;

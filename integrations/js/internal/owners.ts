@@ -1,7 +1,7 @@
 // Finds the part of a document that a value belongs to.
 
 import type { SharedTree } from "../thalweg-tree.js";
-import { isTreeNode, placeOf, topOf } from "./hooks.js";
+import { classOf, isTreeNode, placeOf, topOf } from "./hooks.js";
 
 interface Structure {
     readonly id?: string;
@@ -9,9 +9,7 @@ interface Structure {
     readonly structure?: Structure;
 }
 
-/* A field can have the name "constructor". */
-const typeOf = (node: object) =>
-    (Object.getPrototypeOf(node) as { constructor: { identifier?: string } }).constructor.identifier;
+const typeOf = (node: object) => classOf<{ identifier?: string }>(node).identifier;
 const structureOf = (value: Structure) => value.structure ?? value;
 
 /* Each view has its own objects for the nodes, so only their types can be compared. */

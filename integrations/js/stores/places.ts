@@ -1,6 +1,6 @@
 // Reads what the places of edits say about a document.
 
-import { isTreeNode } from "../internal/hooks.js";
+import { classOf, isTreeNode } from "../internal/hooks.js";
 import type { TreeNode } from "../thalweg-tree.js";
 import type { EditPlace } from "../thalweg.js";
 
@@ -14,9 +14,7 @@ export const isInText = ({ path, identifiers }: EditPlace): boolean =>
 export const isElement = ({ path, identifiers }: EditPlace): boolean =>
     identifiers !== undefined && typeof path.at(-1) === "number";
 
-/* A field can have the name "constructor". */
-const isMap = (node: TreeNode) =>
-    (Object.getPrototypeOf(node) as { constructor: { kind: string } }).constructor.kind === "map";
+const isMap = (node: TreeNode) => classOf<{ kind: string }>(node).kind === "map";
 
 /** Returns the root of a tree, and the values along the path of a place for as far as the tree has them. */
 export function valuesAlong(root: unknown, { path, identifiers = [] }: EditPlace): unknown[] {

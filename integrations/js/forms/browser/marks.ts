@@ -105,14 +105,14 @@ export class Note {
     #translate: (() => void) | undefined;
 
     /**
-     * @param insert puts a new element into the page
      * @param find returns the page's own element
+     * @param insert puts a new element into the page
      */
     constructor(
         private readonly kind: "error" | "editor",
         private readonly controls: readonly Element[],
-        private readonly insert: (element: Element) => void,
         private readonly find?: () => Element | undefined,
+        private readonly insert = (element: Element): void => insertAfter(controls.at(-1)!, element),
     ) {}
 
     /** Shows a problem or none, and again when translations arrive. */

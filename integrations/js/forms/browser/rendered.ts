@@ -66,9 +66,7 @@ export function isChosenEarly(control: Control): boolean {
     const restored = isChoice(control) && asRestored(control);
     return restored
         ? !sameJson(chosenIn([control]), chosenIn([restored]))
-        : isChoice(control) &&
-              globalThis.CSS?.supports?.("selector(:user-valid)") &&
-              control.matches(":user-valid, :user-invalid");
+        : isChoice(control) && wasEdited(control) === true;
 }
 
 /** Whether the user is in a control inside an element that has never been bound, or has changed one. */
@@ -77,3 +75,7 @@ export function isUsedEarly(element: Element): boolean {
         (each) => isActive(each) || isTypedEarly(each) || isChosenEarly(each),
     );
 }
+
+/** Whether the user has changed a control and left it; undefined in a browser that cannot tell a user from a mask. */
+export const wasEdited = (control: Control): boolean | undefined =>
+    globalThis.CSS?.supports?.("selector(:user-valid)") ? control.matches(":user-valid, :user-invalid") : undefined;

@@ -11,8 +11,8 @@ import type { Handle } from "../../thalweg.js";
 import { isBrowsing } from "../browser/browsing.js";
 import { asRestored, markOriginal } from "../browser/copies.js";
 import { guard } from "../browser/guards.js";
-import { insertAfter, Note, setAttribute, setEnabled } from "../browser/marks.js";
-import { asRendered, isChosenEarly, isRevisited, isTypedEarly } from "../browser/rendered.js";
+import { Note, setAttribute, setEnabled } from "../browser/marks.js";
+import { asRendered, isChosenEarly, isRevisited, isTypedEarly, wasEdited } from "../browser/rendered.js";
 import { announceUpdate, changeValues, isUpdating } from "../browser/widgets.js";
 import type { Form } from "../form.js";
 import { isRounded, type Entry } from "../model/entry.js";
@@ -58,10 +58,6 @@ export const fieldOf = (control: Element): Field | undefined => bound.get(contro
 
 export const wasBound = (control: Element): boolean => bound.has(control);
 
-/* The selectors match once the user has left the control. A browser without them cannot tell a user from a mask. */
-const mayHaveEdited = (control: Control) =>
-    !globalThis.CSS?.supports?.("selector(:user-valid)") || control.matches(":user-valid, :user-invalid");
-
 /** The controls of a form that have one name. */
 export class ControlField extends RecoveringField {
     readonly #closed = new AbortController();
@@ -91,9 +87,8 @@ export class ControlField extends RecoveringField {
         readonly controls: readonly Control[],
     ) {
         super(form, name);
-        const insert = (note: Element) => insertAfter(controls.at(-1)!, note);
-        this.#error = new Note("error", controls, insert, () => form.noteFor("error", name));
-        this.#editors = new Note("editor", controls, insert, () => form.noteFor("editor", name));
+        this.#error = new Note("error", controls, () => form.noteFor("error", name));
+        this.#editors = new Note("editor", controls, () => form.noteFor("editor", name));
         const fresh = controls.filter((control) => !bound.has(control));
         const early = fresh.find(isTypedEarly);
         this.#control = early ?? controls.find((control) => control.type !== "output") ?? controls[0]!;
@@ -151,7 +146,7 @@ export class ControlField extends RecoveringField {
             return;
         }
         const slot = this.slot()!;
-        const isScripted = !this.#text && !this.focused && !mayHaveEdited(control);
+        const isScripted = !this.#text && !this.focused && wasEdited(control) === false;
         if (isScripted && (isFormatting(control, slot) || (isReliable && this.#takesDefault()))) {
             return this.handle({ type: "prefill", text });
         }
@@ -432,7 +427,7 @@ export class ControlField extends RecoveringField {
 
     protected override leave(): void {
         if (this.#text) {
-            this.clearRejection();
+            this.complain(undefined);
         }
         if (!this.group) {
             this.scope.page.scripts.expectFormatting(this);

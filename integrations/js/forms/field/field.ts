@@ -28,6 +28,8 @@ import type { Interrupted } from "../saving/unsaved.js";
 import { FieldBase } from "./field-base.js";
 import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
 
+const isStored = (value: unknown, slot: Slot | undefined) => sameJson(snapshot(value), snapshot(slot?.get()));
+
 /**
  * One field of a node or a map. It performs the effects of its state machine, and subclasses connect it to controls.
  * `RecoveringField` has the abstract methods at its end.
@@ -245,7 +247,7 @@ export abstract class Field extends FieldBase {
         const slot = this.slot()!;
         const { value } = this.entered()!;
         // Another field may have created the object with this value.
-        if (!sameJson(snapshot(value), snapshot(slot.get()))) {
+        if (!isStored(value, slot)) {
             write(slot, value, (name) => this.#companion(name)?.entered());
         }
     }
@@ -286,7 +288,7 @@ export abstract class Field extends FieldBase {
                     const others = Array.isArray(stored)
                         ? [stored.filter((each) => !own.split("\n").includes(String(each)))]
                         : [];
-                    if (sameJson(snapshot(slot.get()), stored)) {
+                    if (isStored(stored, slot)) {
                         this.scope.container.edit(() => [...others, stored].forEach((value) => write(slot, value)));
                     }
                 }),
@@ -395,11 +397,7 @@ export abstract class Field extends FieldBase {
 
     protected compare(): "equal" | "different" | "invalid" {
         const entered = this.entered();
-        return !entered
-            ? "invalid"
-            : sameJson(snapshot(entered.value), snapshot(this.slot()?.get()))
-              ? "equal"
-              : "different";
+        return !entered ? "invalid" : isStored(entered.value, this.slot()) ? "equal" : "different";
     }
 
     /** Whether the typed value needs nothing more from the user to be written. */
@@ -451,9 +449,7 @@ export abstract class Field extends FieldBase {
         if ("problem" in parsed) {
             return parsed.problem;
         }
-        return sameJson(snapshot(parsed.value), snapshot(slot.get()))
-            ? undefined
-            : this.edit(() => this.#store(slot, parsed.value), text);
+        return isStored(parsed.value, slot) ? undefined : this.edit(() => this.#store(slot, parsed.value), text);
     }
 
     #store(slot: Slot, value: unknown): void {
@@ -515,8 +511,8 @@ export abstract class Field extends FieldBase {
         page.wrote(this);
     }
 
-    /** Shows a problem that is not about a typed value. */
-    complain(problem: Problem): void {
+    /** Shows a problem that is not about a typed value. Undefined removes it, because a later edit may have resolved it. */
+    complain(problem: Problem | undefined): void {
         this.handle({ type: "notice", problem });
     }
 
@@ -530,11 +526,6 @@ export abstract class Field extends FieldBase {
         this.scope.page.repetition.discard(this);
         this.clearUnreadable();
         this.handle({ type: "escape" });
-    }
-
-    /** Removes a rejection that is not about what the control shows, because a later edit may have resolved it. */
-    clearRejection(): void {
-        this.handle({ type: "notice", problem: undefined });
     }
 
     /** Ends the binding. */

@@ -1,4 +1,4 @@
-import { insertAfter, Note, setEnabled } from "../browser/marks.js";
+import { Note, setEnabled } from "../browser/marks.js";
 import type { Form } from "../form.js";
 import { UNSHARED } from "../model/problems.js";
 
@@ -17,7 +17,7 @@ export class UnsharedControls {
             }
         }
         for (const control of controls.filter((each) => !this.#notes.has(each))) {
-            const note = new Note("error", [control], (element) => insertAfter(control, element));
+            const note = new Note("error", [control]);
             this.#notes.set(control, note);
             note.show(UNSHARED, this.form);
             setEnabled(control, false);

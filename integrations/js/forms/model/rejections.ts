@@ -71,6 +71,10 @@ export type Action<P extends Parts> =
 /** Whether a path ends with the name of a field. */
 export const endsWithName = (path: string | undefined, name: string): boolean => `.${path}`.endsWith(`.${name}`);
 
+/** Whether the control of a field gets its rejected work back. */
+export const takesBack = ({ isString }: Candidate<Parts>, { code }: Problem): boolean =>
+    !isString || code === INVALID_ROW;
+
 /* Returns the fields at which the reason appears, if the rejection names one. */
 function blamedBy<P extends Parts>(
     { problem, path, candidates }: Facts<P>,
@@ -133,7 +137,7 @@ export function route<P extends Parts>(
     // One rejection has all late writes, also those of other batches than the Save.
     const withWork =
         (groups.length > 0 && problem.code !== LATE_WRITE && !saves.some(({ earlier }) => earlier)) ||
-        isCovered([...corrected, ...takenBack.filter(({ isString }) => !isString || problem.code === INVALID_ROW)]);
+        isCovered([...corrected, ...takenBack.filter((each) => takesBack(each, problem))]);
     const isShown = groups.length + shown.length > 0;
     return {
         outcome: takenBack.some(({ repeated }) => repeated) ? "repeated" : "shown",

@@ -1,7 +1,7 @@
 // Finds the value for the name of a control, in a tree or a map.
 
 import { invalidArgument } from "../../internal/errors.js";
-import { asFormWrite, isTreeNode, placeOf, setCreates, topOf, type Placed } from "../../internal/hooks.js";
+import { asFormWrite, classOf, isTreeNode, placeOf, setCreates, topOf, type Placed } from "../../internal/hooks.js";
 import { isObject } from "../../internal/json.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import { watch } from "../../stores/values.js";
@@ -85,8 +85,7 @@ export interface Source {
 const UNREACHABLE: Slot = { fixed: true, get: () => undefined, set() {} };
 
 export const isNode = (value: unknown): value is Node => isTreeNode(value);
-/* A field can have the name "constructor". */
-const schemaOf = (node: Node) => (Object.getPrototypeOf(node) as { constructor: Schema }).constructor;
+const schemaOf = classOf<Schema>;
 const member = <T>(members: Readonly<Record<string, T>> | undefined, name: string) =>
     members && Object.hasOwn(members, name) ? members[name] : undefined;
 

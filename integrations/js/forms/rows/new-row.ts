@@ -7,7 +7,7 @@ import type { Kept } from "../../stores/kept.js";
 import { markShown } from "../../stores/shown.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import type { RejectedEdit } from "../../thalweg.js";
-import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "../browser/marks.js";
+import { Note, separateRadios, setAttribute, setEnabled } from "../browser/marks.js";
 import { asRendered, noteDefault, reset } from "../browser/rendered.js";
 import { announceUpdate } from "../browser/widgets.js";
 import { isBound } from "../field/controls.js";
@@ -138,8 +138,7 @@ export class NewRow {
                     ({ dataset }) => dataset.errorFor === name,
                 );
             const error =
-                before.find((each) => each.controls[0] === controls[0])?.error ??
-                new Note("error", controls, (note) => insertAfter(controls.at(-1)!, note), own);
+                before.find((each) => each.controls[0] === controls[0])?.error ?? new Note("error", controls, own);
             return { name, controls, slot, error };
         });
         before.forEach((input) => this.#inputs.some(({ error }) => error === input.error) || this.#showProblem(input));

@@ -10,7 +10,7 @@ import type { Container, RejectedEdit, UnsentEdit } from "../../thalweg.js";
 import type { Field } from "../field/field.js";
 import { isEditOf } from "../model/operations.js";
 import { problemOf } from "../model/problems.js";
-import { endsWithName, route, type Action, type Candidate, type Facts } from "../model/rejections.js";
+import { endsWithName, route, takesBack, type Action, type Candidate, type Facts } from "../model/rejections.js";
 import type { Page } from "../page.js";
 import type { RejectedRow } from "../rows/added-row.js";
 import { EarlierEdits, type Recalled } from "./earlier.js";
@@ -60,7 +60,7 @@ export class Decisions {
     wrote(field: Field | undefined): void {
         this.#writes++;
         this.page.invalidRow.wrote();
-        this.#rejected.forEach((each) => each !== field && this.#rejected.delete(each) && each.clearRejection());
+        this.#rejected.forEach((each) => each !== field && this.#rejected.delete(each) && each.complain(undefined));
     }
 
     forget(field: Field): void {
@@ -213,8 +213,7 @@ export class Decisions {
                     // The device keeps an open question itself.
                     const settled =
                         problem.code === LATE_WRITE ? () => true : unsaved() ? () => !unsaved() : isObsolete;
-                    const withWork =
-                        action.withWork || own.some(({ isString }) => !isString || problem.code === INVALID_ROW);
+                    const withWork = action.withWork || own.some((each) => takesBack(each, problem));
                     markShown(container, { edits: [edit] }, { withWork, settled });
                 });
             case "report":

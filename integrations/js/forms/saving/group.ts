@@ -94,8 +94,8 @@ export class Group {
         this.#reason = new Note(
             "error",
             [],
-            (note) => (this.#button()?.parentElement ?? element).append(note),
             () => (element === form.root ? form.noteFor("error", "") : undefined),
+            (note) => (this.#button()?.parentElement ?? element).append(note),
         );
         form.page.groups.add(this);
         element.ownerDocument.addEventListener("keypress", recordEnter, true);

@@ -5,7 +5,7 @@ import { violationsOf } from "../../internal/rejections.js";
 import type { WaitingWork } from "../../stores/shown.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import type { Container, RejectedEdit } from "../../thalweg.js";
-import { insertAfter, Note } from "../browser/marks.js";
+import { Note } from "../browser/marks.js";
 import type { Field } from "../field/field.js";
 import { answersTo } from "../field/questions.js";
 import { OTHER_INVALID } from "../model/problems.js";
@@ -76,7 +76,7 @@ export class InvalidRow {
     /** Keeps work until the correction, and says so. */
     wait(work: WaitingWork, problem: Problem, scope: Scope): void {
         const { control } = work;
-        const note = new Note("error", [control], (element) => insertAfter(control, element));
+        const note = new Note("error", [control]);
         this.#waits.set(work, { note, ...this.#waits.get(work), problem, scope });
         this.update(work);
     }

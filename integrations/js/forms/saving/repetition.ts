@@ -96,7 +96,7 @@ export class Repetition {
      */
     settle(accepted: readonly Field[]): void {
         const due = this.#due();
-        accepted.forEach((field) => field.clearRejection());
+        accepted.forEach((field) => field.complain(undefined));
         const problems =
             this.container.connectionState === "connected" ? due.flatMap((node) => this.#repeat(node)) : [];
         // An error that disappears and returns would move the form twice.
