@@ -65,15 +65,16 @@ export function piecesOf(facts: Facts): Piece[] {
     // Only an open document takes them from the device, and one that is withdrawn or deleted does not open again.
     const returns = (stored: readonly boolean[]) => stored.every(Boolean) && error !== FORBIDDEN && error !== NOT_FOUND;
     const typing = open && facts.typing;
+    // oxfmt-ignore
     const rows: Row[] = [
         // kind        exists                          sendable    stored                    needsDocument  needsUser
-        ["edits", open && facts.dirty, true, storeWorks, true, false],
-        ["upload", open && facts.uploading, true, false, true, false],
-        ["stranded", failed && facts.dirty, afterLogin, storeWorks, false, true],
-        ["returned", current && facts.returned, false, storeWorks, held, true],
-        ["file", hasStatus && facts.failedFiles, false, false, false, true],
-        ["comment", comments.length > 0, true, returns(comments), false, true],
-        ["values", values.length > 0 || typing, typing, returns(values), held, true],
+        ["edits",      open && facts.dirty,            true,       storeWorks,               true,          false],
+        ["upload",     open && facts.uploading,        true,       false,                    true,          false],
+        ["stranded",   failed && facts.dirty,          afterLogin, storeWorks,               false,         true],
+        ["returned",   current && facts.returned,      false,      storeWorks,               held,          true],
+        ["file",       hasStatus && facts.failedFiles, false,      false,                    false,         true],
+        ["comment",    comments.length > 0,            true,       returns(comments),        false,         true],
+        ["values",     values.length > 0 || typing,    typing,     returns(values),          held,          true],
     ];
     return rows
         .filter(([, exists]) => exists && !facts.cleared)
