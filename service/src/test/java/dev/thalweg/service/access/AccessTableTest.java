@@ -58,7 +58,7 @@ class AccessTableTest {
         ServiceRoutes.declared(folder).forEach(route -> declared.add(route.label()));
         Stream.concat(Stream.of(SocketPath.values()).map(SocketPath::path),
                 ServerExtensions.of(node.settings).sockets().keySet().stream())
-                        .forEach(path -> declared.add("SOCKET " + path));
+                .forEach(path -> declared.add("SOCKET " + path));
         shared = new World();
         try (ThalwegClient client = shared.tenant.client(shared.session("creator"))) {
             Futures.get(client.open(PLAN));

@@ -176,7 +176,8 @@ public final class ConnectionCodec implements FrameCodec {
         JsonObject insertion = JsonObject.builder().put("type", INSERT).put("pos", position)
                 .put(kind == DocumentKind.TEXT ? "text" : "slots", readValue(in)).build();
         if (EventCounts.events(kind, insertion) != count) {
-            throw new ProtocolException("an insertion of " + count + " units has " + EventCounts.events(kind, insertion));
+            throw new ProtocolException(
+                    "an insertion of " + count + " units has " + EventCounts.events(kind, insertion));
         }
         return insertion;
     }

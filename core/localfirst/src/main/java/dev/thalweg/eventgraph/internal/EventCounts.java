@@ -34,7 +34,8 @@ public final class EventCounts {
         }
         JsonObject operation = JsonCasts.object(json, "an op");
         return switch (operation.string("type")) {
-            case "insert" -> kind == DocumentKind.TEXT ? operation.string("text").length() : operation.array("slots").size();
+            case "insert" ->
+                    kind == DocumentKind.TEXT ? operation.string("text").length() : operation.array("slots").size();
             case "delete" -> operation.integer("len", 1, EventGraph.MAX_EVENTS);
             default -> 1;
         };

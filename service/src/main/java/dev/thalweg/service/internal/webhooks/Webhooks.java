@@ -111,11 +111,11 @@ public final class Webhooks implements AutoCloseable {
     public ServerSettings addTo(ServerSettings settings) {
         return ServerExtensions.withLocalFirst(
                 settings.withMonitor(ServerMonitor.of(List.of(settings.monitor(), monitor()))), local -> {
-            SyncHost host = ServerExtensions.of(settings).localFirst().apply(local);
-            localFirst.use(host);
-            changed();
-            return host;
-        });
+                    SyncHost host = ServerExtensions.of(settings).localFirst().apply(local);
+                    localFirst.use(host);
+                    changed();
+                    return host;
+                });
     }
 
     /** Returns the routes of a tenant. */

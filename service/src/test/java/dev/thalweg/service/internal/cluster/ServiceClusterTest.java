@@ -66,12 +66,12 @@ class ServiceClusterTest {
             ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0));
             server = ThalwegServer.start(
                     ServerExtensions.inCluster(Levee.addTo(settings), loops, cluster::host, cluster::localFirst)
-                    .withMonitor(new ServerMonitor() {
-                        @Override
-                        public void edited(DocumentEdited edited) {
-                            edits.add(edited.documentId() + " " + edited.localFirst() + " " + edited.users());
-                        }
-                    }),
+                            .withMonitor(new ServerMonitor() {
+                                @Override
+                                public void edited(DocumentEdited edited) {
+                                    edits.add(edited.documentId() + " " + edited.localFirst() + " " + edited.users());
+                                }
+                            }),
                     new PostgresStore(database), outcomes -> new MemoryJournal());
             cluster.join(database.pool()).toCompletableFuture().get(SECONDS, TimeUnit.SECONDS);
         }

@@ -189,12 +189,13 @@ class LocalFirstWebhooksTest {
         AtomicInteger size = new AtomicInteger();
         ServerSettings settings = ServerExtensions.withLocalFirst(
                 ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))
-                .withMonitor(ServerMonitor.of(List.of(crashing, new ServerMonitor() {
-                    @Override
-                    public void edited(DocumentEdited edits) {
-                        size.set(edits.version());
-                    }
-                }))), local -> host.updateAndGet(none -> local));
+                        .withMonitor(ServerMonitor.of(List.of(crashing, new ServerMonitor() {
+                            @Override
+                            public void edited(DocumentEdited edits) {
+                                size.set(edits.version());
+                            }
+                        }))),
+                local -> host.updateAndGet(none -> local));
         try (ThalwegServer server = ThalwegServer.start(settings, new MemoryStore(), outcomes -> new MemoryJournal())) {
             for (String user : List.of("ada", "bob")) {
                 try (ThalwegClient client = ThalwegClient.at(server.access(DocumentAccess.writer("acme", user)))) {

@@ -56,7 +56,7 @@ final class InboxWriter {
                 .onDecision(this::decided).onEdited(this::edited).onDeleted(this::deleted)
                 .onReopened(event -> table.deleteReason(event.tenantId(), subject(event, event.thread().id(), ""),
                         Reason.RESOLVED, List.of())),
-                                (tenantId, documentId) -> table.deleteDocument(tenantId, Source.of(documentId)));
+                (tenantId, documentId) -> table.deleteDocument(tenantId, Source.of(documentId)));
     }
 
     private void commented(ReviewEvent.Commented event) {

@@ -142,7 +142,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         });
         alone = ServiceAccess.announceLinks(service,
                 DigestUtils.md5DigestAsHex(started.stream().map(RunningLink::fingerprint).sorted()
-                .collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8)));
+                        .collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8)));
         links = List.copyOf(started);
         links.stream().flatMap(link -> link.tables.warnings(service.tenant()).stream()).distinct()
                 .forEach(warning -> LOG.log(Level.WARNING, warning));

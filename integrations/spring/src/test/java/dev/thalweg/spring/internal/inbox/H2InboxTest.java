@@ -64,7 +64,7 @@ class H2InboxTest extends InboxContract {
         settings.watchers.clear();
         change(plan, now -> CommentsAccess.addImported(now.comments(), now.text(),
                 new ImportedThread(suggestion + ".1", 15, 20, false,
-                List.of(new Comment("1", author("cem"), "Too vague", Instant.now(), null)))));
+                        List.of(new Comment("1", author("cem"), "Too vague", Instant.now(), null)))));
         office.settle(plan);
         change(as("ada"), now -> Suggestions.accept(now.text(), suggestion));
         office.settle(plan);

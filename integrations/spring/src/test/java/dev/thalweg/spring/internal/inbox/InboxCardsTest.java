@@ -274,7 +274,7 @@ class InboxCardsTest {
         notifier.send("bo", id, "a", "assigned");
         change(board,
                 now -> CommentsAccess.addImported(now.comments(), now.text(0), new ImportedThread("a", 0, 3, false,
-                List.of(new Comment("1", author("ada"), "Imported", Instant.now(), null)))));
+                        List.of(new Comment("1", author("ada"), "Imported", Instant.now(), null)))));
         change(board, now -> now.comments().delete("a"));
         edit(board, now -> now.start(Target.DOCUMENT, "@cem Last"));
         until(() -> office.count("cem") == 1);

@@ -172,7 +172,7 @@ abstract class InboxContract {
         for (String thread : List.of("t".repeat(1001), "t\0", "a&b=c d")) {
             change(plan, now -> CommentsAccess.addImported(now.comments(), now.text(),
                     new ImportedThread(thread, 0, 0, false,
-                    List.of(new Comment("1", author("ada"), "Imported", Instant.now(), null)))));
+                            List.of(new Comment("1", author("ada"), "Imported", Instant.now(), null)))));
         }
         office.settle(plan);
         change(plan, now -> now.comments().delete("t\0"));

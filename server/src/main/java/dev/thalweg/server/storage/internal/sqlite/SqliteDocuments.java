@@ -116,7 +116,8 @@ public final class SqliteDocuments extends SqliteStore
             throw new StoreException("cannot read: " + e.getMessage(), e);
         }
         complete(directory);
-        SqliteDocuments store = new SqliteDocuments(directory, null, null, new SqliteReaders(file), UncommittedMessages.NONE);
+        SqliteDocuments store = new SqliteDocuments(directory, null, null, new SqliteReaders(file),
+                UncommittedMessages.NONE);
         var _ = store.documents(null, 1);
         return store;
     }

@@ -41,7 +41,7 @@ public final class Problems {
         } else {
             failure = Failures.cause(cause, Rejected.class).map(Rejected::reason)
                     .orElse(Reason.of("This record cannot be read from the database", "linkUnreadable"))
-                            .permanent(UNREADABLE);
+                    .permanent(UNREADABLE);
         }
         Problem earlier = problems.put(subject.toString(), new Problem(failure.message(), System.nanoTime()));
         if (earlier == null || !earlier.reason.equals(failure.message())) {
