@@ -113,7 +113,7 @@ public final class MemoryLink implements ServiceFactory {
     private static DocumentService.@Nullable StoredSummary stored(String json) throws ProtocolException {
         JsonObject found = object(json);
         return found.has("tree")
-                ? new HistoryService.StoredSummary(found.string("handle"), SummaryJson.read(found.object("tree")))
+                ? new DocumentService.StoredSummary(found.string("handle"), SummaryJson.read(found.object("tree")))
                 : null;
     }
 

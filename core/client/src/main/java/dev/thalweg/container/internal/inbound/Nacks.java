@@ -24,6 +24,7 @@ import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.internal.Rejections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -205,7 +206,8 @@ public final class Nacks {
         if (!known || continued) {
             pending.needResubmission();
         } else if (!connection.closed()) {
-            withdrawals.withdrawRejected(Rejections.read(nack), Math.max(1, first.parts.size()));
+            withdrawals.withdrawRejected(Objects.requireNonNull(Rejections.read(nack)),
+                    Math.max(1, first.parts.size()));
         }
     }
 
