@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * The threads that handle the connections of a service. A program can pass them to
- * {@link dev.thalweg.server.ServerSettings#withEventLoops} and handle other sockets on them as well, which needs fewer
+ * {@code ServerExtensions.withEventLoops} and handle other sockets on them as well, which needs fewer
  * switches between threads.
  */
 public final class EventLoops implements AutoCloseable {
