@@ -47,21 +47,21 @@ final class TreeReplica extends OpenHost {
         space.loadOrGiveUp(start.require("idCompressor").toJson());
         String number = "0000000" + Integer.toHexString(client + 1);
         tree = new DocumentIds() {
-                    @Override
-                    public FinalSpace space() {
-                        return space;
-                    }
+            @Override
+            public FinalSpace space() {
+                return space;
+            }
 
-                    @Override
-                    protected String newSession() {
-                        return number.substring(number.length() - 8) + "-0000-4000-8000-000000000000";
-                    }
+            @Override
+            protected String newSession() {
+                return number.substring(number.length() - 8) + "-0000-4000-8000-000000000000";
+            }
 
-                    @Override
-                    protected void submit(JsonObject ids, Runnable rolledBack) {
-                        allocation = ids;
-                    }
-                }.load(SharedTree.TYPE, "channel", "c" + client, Summaries.fromJson(start.object("summary")));
+            @Override
+            protected void submit(JsonObject ids, Runnable rolledBack) {
+                allocation = ids;
+            }
+        }.load(SharedTree.TYPE, "channel", "c" + client, Summaries.fromJson(start.object("summary")));
         ChannelDriver.of(tree).bind(this);
     }
 

@@ -94,7 +94,9 @@ public final class MemoryLink implements ServiceFactory {
                     outcome.succeeded(decoder.decode(json));
                 } else {
                     JsonObject failure = object(json);
-                    outcome.failed(new Failure((int) failure.number("code"), failure.string("message"), failure.optionalBool("retryable", false), 0, Reason.details(Reason.readError(failure.string("message"), failure))));
+                    outcome.failed(new Failure((int) failure.number("code"), failure.string("message"),
+                            failure.optionalBool("retryable", false), 0,
+                            Reason.details(Reason.readError(failure.string("message"), failure))));
                 }
             } catch (ProtocolException e) {
                 outcome.failed(Failure.permanent(0, String.valueOf(e.getMessage())));

@@ -23,7 +23,8 @@ public record InMemoryReplaying(ChannelTypes types, Timers timers, Ids ids) impl
 
     @Override
     public void answer(Call call, Outcome<JsonObject> outcome) throws ProtocolException, HistoryException {
-        HistoryReplicas<RuntimeException> replay = new HistoryReplicas<>(call.source(), call.documentId(), types, Long.MAX_VALUE);
+        HistoryReplicas<RuntimeException> replay = new HistoryReplicas<>(call.source(), call.documentId(), types,
+                Long.MAX_VALUE);
         JsonObject arguments = call.arguments();
         switch (call.request()) {
             case CHANGES -> outcome.succeeded(replay.changes(arguments));
@@ -37,6 +38,7 @@ public record InMemoryReplaying(ChannelTypes types, Timers timers, Ids ids) impl
 
     private void run(Call call, Restorer.Request request, Outcome<JsonObject> outcome) {
         Restorer.run(new ContainerServices(call.service(), timers, ids, types, ContainerOptions.DEFAULT,
-                HistoryReplicas.RESTORER.granted(call.user(), Scopes.ALL)), request, RESTORE_MILLIS, cause -> {}, outcome);
+                HistoryReplicas.RESTORER.granted(call.user(), Scopes.ALL)), request, RESTORE_MILLIS, cause -> {},
+                outcome);
     }
 }

@@ -105,7 +105,9 @@ class LateEditsRandomTest {
 
     private void restore(int point) {
         RecordedOutcome<JsonObject> restored = new RecordedOutcome<>();
-        HistoryService.request(rig.service.link(JsonObject.of("id", JsonValue.of("keeper")), Scopes.ALL).open(rig.documentId), HistoryRequest.RESTORE, JsonObject.of("sequenceNumber", JsonValue.of(point)), restored);
+        HistoryService.request(
+                rig.service.link(JsonObject.of("id", JsonValue.of("keeper")), Scopes.ALL).open(rig.documentId),
+                HistoryRequest.RESTORE, JsonObject.of("sequenceNumber", JsonValue.of(point)), restored);
         rig.service.advance(100);
         assertThat(restored.get()).isNotNull();
         trace("restore", saved);

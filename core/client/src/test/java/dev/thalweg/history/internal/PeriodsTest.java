@@ -207,7 +207,8 @@ class PeriodsTest {
         JsonObject arguments = range.build();
         assertThat(this.<JsonObject>await(
                 outcome -> HistoryService.request(service.open("poll"), HistoryRequest.CHANGES, arguments,
-                outcome)).has("next")).isTrue();
+                        outcome))
+                .has("next")).isTrue();
         List<JsonValue> edits = this.<JsonObject>await(outcome -> history.request(HistoryRequest.CHANGES, arguments,
                 outcome)).array("edits").values();
         assertThat(edits).hasSize(12).doesNotHaveDuplicates().allSatisfy(

@@ -138,7 +138,8 @@ public final class ChannelDriver {
      * Returns a withdrawal of the oldest pending operations of a DDS, which must remove them all, or null if later ones can
      * depend on them. Nothing has changed until it is finished.
      */
-    public static @Nullable Withdrawal<?, ?> withdrawOldest(AbstractChannel<?, ?> object, List<ChannelOperation> oldest) {
+    public static @Nullable Withdrawal<?, ?> withdrawOldest(AbstractChannel<?, ?> object,
+            List<ChannelOperation> oldest) {
         for (ChannelOperation operation : oldest) {
             if (!object.canWithdrawAlone(operation)) {
                 return null;

@@ -118,7 +118,7 @@ class PactMapTest {
         assertThat(pacts.getPending("tempo")).isNull();
         assertThat(ChannelDriver.of(pacts).summarize().text("header"))
                 .isEqualTo("[[\"tempo\",{\"accepted\":{\"value\":null,"
-                + "\"sequenceNumber\":5},\"pending\":{\"expectedSignoffs\":[\"self\"]}}]]");
+                        + "\"sequenceNumber\":5},\"pending\":{\"expectedSignoffs\":[\"self\"]}}]]");
         host.messageOver();
         host.acknowledge(pacts);
         assertThat(outcomes).hasSize(2).last().isEqualTo(new Accepted());

@@ -246,20 +246,20 @@ public final class DocumentVersions {
         }
         unlessIncomplete(outcome,
                 () -> services.service().createCopy(newId, copy.source(), copy.tree(), new Outcome<>() {
-            @Override
-            public void succeeded(String id) {
-                outcome.succeeded(id);
-            }
+                    @Override
+                    public void succeeded(String id) {
+                        outcome.succeeded(id);
+                    }
 
-            @Override
-            public void failed(Failure failure) {
-                if (failure.code() == CopiedSummary.UNSUPPORTED.code()) {
-                    withBytes.run();
-                } else {
-                    outcome.failed(failure);
-                }
-            }
-        }));
+                    @Override
+                    public void failed(Failure failure) {
+                        if (failure.code() == CopiedSummary.UNSUPPORTED.code()) {
+                            withBytes.run();
+                        } else {
+                            outcome.failed(failure);
+                        }
+                    }
+                }));
     }
 
     private void unlessIncomplete(Outcome<String> outcome, Runnable creation) {
