@@ -1,4 +1,4 @@
-// The way of a value from its controls into the document, whoever has put it there. See entry.ts for the invariant.
+// The steps from a value in the controls to a stored one, for values of users and of scripts. See entry.ts for the invariant.
 
 import { sameJson } from "../../internal/json.js";
 import { INVALID_ROW, LATE_WRITE } from "../../internal/rejections.js";

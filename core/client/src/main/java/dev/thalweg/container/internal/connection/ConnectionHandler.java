@@ -46,7 +46,7 @@ public interface ConnectionHandler {
     /**
      * Called after the socket was closed.
      *
-     * @param announced whether the channels were told of the connection
+     * @param announced whether the channels were notified of the connection
      */
     void dropped(Failure failure, boolean announced);
 
