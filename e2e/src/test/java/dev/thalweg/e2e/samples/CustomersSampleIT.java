@@ -33,17 +33,21 @@ class CustomersSampleIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
-    @Test
-    void twoUsersAndAJobWriteTheSameRows(@TempDir Path data) throws Exception {
+    private ChildProcess start(Path data) throws Exception {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
         // A customer is deleted, and on a busy machine the first query can exceed its time limit.
         browser.expect("status of (40[134]|503) ");
-        try (ChildProcess sample = ProcessCommand.of(ROOT.resolve("samples/customers/run").toString(),
+        return ProcessCommand.of(ROOT.resolve("samples/customers/run").toString(),
                 "--customers.data=" + data, "--customers.password=" + PASSWORD, "--customers.job=-",
                 "--server.port=" + ChildProcess.freePort())
                 .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
-                .limit(Duration.ofMinutes(5)).start()) {
+                .limit(Duration.ofMinutes(5)).start();
+    }
+
+    @Test
+    void twoUsersAndAJobWriteTheSameRows(@TempDir Path data) throws Exception {
+        try (ChildProcess sample = start(data)) {
             String address = sample.awaitLine("Open ");
             Page ada = logIn(address + "customers/1", "ada");
             Page bob = logIn(address + "customers/1", "bob");
@@ -65,21 +69,25 @@ class CustomersSampleIT {
             button(list, "Delete").last().click();
             assertThat(control(ada, "City")).isDisabled();
             assertThat(ada.locator("#status")).containsText("This record does not exist or has been deleted.");
-            logOutWithUnsavedWork(ada, address);
             ada.close();
         }
     }
 
-    private static void logOutWithUnsavedWork(Page ada, String address) {
-        ada.navigate(address + "customers/1");
-        awaitSaved(ada);
-        enter(ada, "Credit limit", "plenty");
-        ada.onDialog(Dialog::accept);
-        ada.navigate(address + "leave");
-        assertThat(ada.locator("#unsaved")).isVisible();
-        button(ada, "Log out").click();
-        ada.waitForURL("**/login?logout");
-        ada.waitForFunction("sessionStorage.length === 0");
+    @Test
+    @Tag("unreleased")
+    void aLogoutWarnsOfUnsavedWorkAndDeletesIt(@TempDir Path data) throws Exception {
+        try (ChildProcess sample = start(data)) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address + "customers/1", "ada");
+            enter(ada, "Credit limit", "plenty");
+            ada.onDialog(Dialog::accept);
+            ada.navigate(address + "leave");
+            assertThat(ada.locator("#unsaved")).isVisible();
+            button(ada, "Log out").click();
+            ada.waitForURL("**/login?logout");
+            ada.waitForFunction("sessionStorage.length === 0");
+            ada.close();
+        }
     }
 
     private static void editBesideTheJob(Page ada, Page bob, Page list) {
