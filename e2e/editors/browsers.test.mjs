@@ -91,6 +91,8 @@ test("undo stays in its control, and ends at the value of another user", async (
     await until("bob.fields.get('amount')", 125);
     await evaluate("bob.fields.set('amount', 7)");
     await until(`document.querySelector("${AMOUNT}").value`, "7");
+    // Without the click, the form would assume that the user has not seen the new value, and ask.
+    await click(AMOUNT);
     await type(`${END}3`);
     for (const [key, expected] of [["z", "7"], ["z", "7"], ["z", "7"], ["y", "73"]]) {
         await control(key);
@@ -162,7 +164,7 @@ for (const name of Object.keys(CONTROLS)) {
         let typed = "";
         for (const [way, leave] of Object.entries(WAYS)) {
             await disconnect();
-            await append("ada", name, way);
+            await append("ada", name, name === "form" ? way + TAB : way);
             await leave(id);
             // A page from the browser's back/forward cache is still disconnected.
             await evaluate("ada.connections.forEach((each) => each.connect())");
@@ -178,9 +180,26 @@ test("a number that is still being typed survives leaving the page", async () =>
         await click(AMOUNT);
         await type(`${END}${i + 1}`);
         await leave(id);
-        await until("bob.fields.get('amount')", Number(typed += i + 1));
-        await until(`document.querySelector("${AMOUNT}").value`, typed);
+        await until(`document.querySelector("${AMOUNT}").value`, typed += i + 1);
+        // Only some browsers leave the control before a reload, and so finish its value.
+        await click(AMOUNT);
+        await type(ENTER);
+        await until("bob.fields.get('amount')", Number(typed));
     }
+});
+
+test("the controls keep their values when the page returns from the back/forward cache", async () => {
+    await open();
+    await evaluate(`document.querySelector("#ada form").autocomplete = "off"`);
+    await append("ada", "form", `rope${TAB}125`);
+    await click("#ada [name=urgent]");
+    await until("bob.fields.get('urgent')", true);
+    await WAYS.back();
+    // WebKit's reset is the first task of the page.
+    await send("execute/async", { script: "setTimeout(arguments[0])", args: [] });
+    await until(`(({ reason, amount, urgent }) => [reason.value, amount.value, urgent.checked])(document.querySelector("#ada form"))`,
+        ["rope", "125", true]);
+    await until("document.querySelector('#ada [aria-invalid]')", null);
 });
 
 test("the last edit survives in a page that returns after another one has used its store", async () => {
@@ -190,7 +209,7 @@ test("the last edit survives in a page that returns after another one has used i
     await disconnect();
     await send("back").then(loaded);
     await disconnect();
-    await append("ada", "form", "anchor");
+    await append("ada", "form", `anchor${TAB}`);
     await WAYS.reload();
     await bothShow("form", "anchor");
 });

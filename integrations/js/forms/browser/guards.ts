@@ -1,7 +1,7 @@
 // Keeps the browser from putting outdated values into controls, which would then count as entered.
 
 import { isSecret } from "../../internal/secrets.js";
-import { isDate, type Control } from "../model/values.js";
+import { chosenIn, isDate, showChosen, type Control } from "../model/values.js";
 import { INPUTS } from "./inputs.js";
 import { ControlUndo } from "./undo.js";
 import { followKeys } from "./unreadable.js";
@@ -10,19 +10,33 @@ const AUTOCOMPLETE = "autocomplete";
 const TEXT_TYPES = new Set(["textarea", "text", "search", "tel", "url", "email", "number"]);
 
 const guarded = new WeakMap<Element, ControlUndo | undefined>();
-/* The controls with a hint for autofill, such as "email". */
-const hinted = new Set<WeakRef<Element>>();
-let collected: FinalizationRegistry<WeakRef<Element>> | undefined;
+const references = new Set<WeakRef<Control>>();
+let collected: FinalizationRegistry<WeakRef<Control>> | undefined;
 
+/* WebKit resets controls with "off" in the task after a page has returned from its back/forward cache, without an event. */
+function undoReset(control: Control): void {
+    const { value } = control;
+    const chosen = chosenIn([control]);
+    setTimeout(() => {
+        showChosen([control], chosen);
+        if (control.value !== value) {
+            control.value = value;
+        }
+    });
+}
+
+/* Also a control with a hint for autofill, such as "email", has "off" while the page is away. */
 function replaceHints(event: Event): void {
-    for (const reference of hinted) {
+    for (const reference of references) {
         const control = reference.deref();
         const hint = control?.getAttribute(AUTOCOMPLETE);
         if (control && hint != null) {
             control.setAttribute(AUTOCOMPLETE, "off");
-            event.currentTarget!.addEventListener("pageshow", () => control.setAttribute(AUTOCOMPLETE, hint), {
-                once: true,
-            });
+            const show = () => {
+                control.setAttribute(AUTOCOMPLETE, hint);
+                undoReset(control);
+            };
+            event.currentTarget!.addEventListener("pageshow", show, { once: true });
         }
     }
 }
@@ -31,12 +45,11 @@ function replaceHints(event: Event): void {
 function preventRestoring(control: Control): void {
     if (!control.hasAttribute(AUTOCOMPLETE)) {
         control.setAttribute(AUTOCOMPLETE, "off");
-    } else if (control.getAttribute(AUTOCOMPLETE) !== "off") {
-        const reference = new WeakRef(control);
-        hinted.add(reference);
-        (collected ??= new FinalizationRegistry((gone) => hinted.delete(gone))).register(control, reference);
-        globalThis.document?.defaultView?.addEventListener("pagehide", replaceHints);
     }
+    const reference = new WeakRef(control);
+    references.add(reference);
+    (collected ??= new FinalizationRegistry((gone) => references.delete(gone))).register(control, reference);
+    globalThis.document?.defaultView?.addEventListener("pagehide", replaceHints);
 }
 
 /** Guards an element if it is a control. That never ends, because a control keeps its value after its binding. */
