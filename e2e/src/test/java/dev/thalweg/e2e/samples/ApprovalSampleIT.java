@@ -42,15 +42,19 @@ class ApprovalSampleIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
-    @Test
-    void twoUsersFillInDiscussAndApproveARequest(@TempDir Path data) throws Exception {
+    private static ProcessCommand command(Path data) throws Exception {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
-        ProcessCommand run = ProcessCommand.of(ROOT.resolve("samples/approval/run").toString(),
+        return ProcessCommand.of(ROOT.resolve("samples/approval/run").toString(),
                 "--approval.data=" + data, "--approval.password=" + PASSWORD,
                 "--server.port=" + ChildProcess.freePort())
                 .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
                 .limit(Duration.ofMinutes(4));
+    }
+
+    @Test
+    void twoUsersFillInDiscussAndApproveARequest(@TempDir Path data) throws Exception {
+        ProcessCommand run = command(data);
         browser.expect("net::ERR_|WebSocket|status of 50[03] "); // The backend is killed.
         try (ChildProcess sample = run.start()) {
             String address = sample.awaitLine("Open ");
@@ -100,22 +104,26 @@ class ApprovalSampleIT {
             bob.locator(".thalweg-entry").click();
             assertThat(bob.locator(".thalweg-thread[aria-current]")).containsText("the list price?");
             assertThat(bob.getByLabel("Price", EXACT).last()).hasAttribute("data-thalweg-threads", "1");
-            logOutWithUnsavedWork(bob, address);
             bob.navigate("about:blank");
         }
     }
 
-    private static void logOutWithUnsavedWork(Page page, String address) {
-        page.navigate(address);
-        button(page, "New request").click();
-        assertThat(page.locator("#connection")).hasText("Saved");
-        page.locator("[name=title]").fill("Unfinished");
-        page.onDialog(Dialog::accept);
-        page.navigate(address + "leave");
-        assertThat(page.locator("#unsaved")).isVisible();
-        button(page, "Log out").click();
-        page.waitForURL("**/login?logout");
-        assertThat(page.evaluate("sessionStorage.length")).isEqualTo(0);
+    @Test
+    @Tag("unreleased")
+    void aLogoutWarnsOfUnsavedWorkAndDeletesIt(@TempDir Path data) throws Exception {
+        try (ChildProcess sample = command(data).start()) {
+            String address = sample.awaitLine("Open ");
+            Page page = logIn(address, "bob");
+            button(page, "New request").click();
+            assertThat(page.locator("#connection")).hasText("Saved");
+            page.locator("[name=title]").fill("Unfinished");
+            page.onDialog(Dialog::accept);
+            page.navigate(address + "leave");
+            assertThat(page.locator("#unsaved")).isVisible();
+            button(page, "Log out").click();
+            page.waitForURL("**/login?logout");
+            assertThat(page.evaluate("sessionStorage.length")).isEqualTo(0);
+        }
     }
 
     private Page logIn(String address, String user) {
