@@ -227,7 +227,7 @@ class PagesRandomIT {
         page.waitForFunction("window.container?.user.id === 'Bob' && container.connectionState === 'connected'");
         page.waitForSelector("thalweg-status[data-thalweg-state=saved]");
         assertThat(Wiki.marksIn(status())).isEmpty();
-        page.waitForFunction("!asks()");
+        assertThat(page.evaluate("asks()")).isEqualTo(false);
     }
 
     private String status() {
