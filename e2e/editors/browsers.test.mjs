@@ -164,7 +164,7 @@ for (const name of Object.keys(CONTROLS)) {
         let typed = "";
         for (const [way, leave] of Object.entries(WAYS)) {
             await disconnect();
-            await append("ada", name, name === "form" ? way + TAB : way);
+            await append("ada", name, name === "form" && way === "reload" ? way + TAB : way);
             await leave(id);
             // A page from the browser's back/forward cache is still disconnected.
             await evaluate("ada.connections.forEach((each) => each.connect())");
@@ -181,9 +181,11 @@ test("a number that is still being typed survives leaving the page", async () =>
         await type(`${END}${i + 1}`);
         await leave(id);
         await until(`document.querySelector("${AMOUNT}").value`, typed += i + 1);
-        // Only some browsers leave the control before a reload, and so finish its value.
-        await click(AMOUNT);
-        await type(ENTER);
+        if (leave === WAYS.reload) {
+            // Only some browsers leave the control before a reload, and so finish its value.
+            await click(AMOUNT);
+            await type(ENTER);
+        }
         await until("bob.fields.get('amount')", Number(typed));
     }
 });
