@@ -6,7 +6,7 @@
   <!-- Without a parent: a project that imports this gets the versions of Thalweg only, not those of its dependencies. -->
   <groupId>dev.thalweg</groupId>
   <artifactId>thalweg-bom</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Thalweg: bom</name>
   <description>The versions of all Thalweg libraries, to be imported into dependencyManagement.</description>

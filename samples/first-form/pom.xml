@@ -11,14 +11,14 @@
   <version>1</version>
   <properties>
     <java.version>25</java.version>
-    <thalweg.version>0.2.0</thalweg.version>
+    <thalweg.version>0.3.0</thalweg.version>
     <!-- Spring Boot's H2 2.5.252 can lose committed rows if the application is killed. -->
     <h2.version>2.6.260</h2.version>
   </properties>
   <repositories>
     <repository>
       <id>thalweg</id>
-      <url>file:///path/to/0.2.0/maven</url>
+      <url>file:///path/to/0.3.0/maven</url>
     </repository>
   </repositories>
   <dependencies>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.thalweg</groupId>
     <artifactId>thalweg</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>0.3.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

@@ -35,7 +35,7 @@ final class OpenApi {
         JsonObject.Builder all = JsonObject.builder();
         paths.forEach((path, operations) -> all.put(path, operations.build()));
         return JsonObject.builder().put("openapi", "3.1.1")
-                .put("info", JsonObject.builder().put("title", "Thalweg service").put("version", "0.2.0")
+                .put("info", JsonObject.builder().put("title", "Thalweg service").put("version", "0.3.0")
                         .put("description", "Documents, accounts and webhooks.").build())
                 .put("servers", JsonArray.of(JsonObject.of("url", JsonValue.of("/"))))
                 .put("tags", new JsonArray(Routes.ALL.stream().map(Route::group).distinct()
