@@ -109,7 +109,6 @@ class ApprovalSampleIT {
     }
 
     @Test
-    @Tag("unreleased")
     void aLogoutWarnsOfUnsavedWorkAndDeletesIt(@TempDir Path data) throws Exception {
         try (ChildProcess sample = command(data).start()) {
             String address = sample.awaitLine("Open ");

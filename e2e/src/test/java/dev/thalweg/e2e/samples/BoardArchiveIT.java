@@ -40,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The job of {@code samples/board} archives cards of a board of 0.1.0 while users work on them. */
 @Tag("interop")
-@Tag("unreleased")
 class BoardArchiveIT {
     record Card(@Identifier String id, String title, Handle description, List<Handle> images, Optional<String> assignee,
             Optional<Instant> finished) {}

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What users do with a card, on a board that 0.1.0 has stored. */
 @Tag("interop")
-@Tag("unreleased")
 class BoardCardsIT {
     private static final String COURSE = "Lay the course";
 

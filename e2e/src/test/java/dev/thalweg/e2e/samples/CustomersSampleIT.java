@@ -74,7 +74,6 @@ class CustomersSampleIT {
     }
 
     @Test
-    @Tag("unreleased")
     void aLogoutWarnsOfUnsavedWorkAndDeletesIt(@TempDir Path data) throws Exception {
         try (ChildProcess sample = start(data)) {
             String address = sample.awaitLine("Open ");
