@@ -166,8 +166,7 @@ class ReadmeIT {
 
     @Test
     void aClientInJavaScriptSeesVotesFromJava() throws Exception {
-        // The page of 0.1.0 passes the class of the package ws, in a line that is a comment.
-        String javaScript = withUrl(block("docs/install.md", "js program")).replace("// webSocket", "webSocket");
+        String javaScript = withUrl(block("docs/install.md", "js program"));
         try (ChildProcess node = program("readme-poll.mjs", javaScript).start()) {
             node.awaitLine("1 votes");
             assertThat(runJava().lines()).contains("2 votes");
@@ -191,7 +190,7 @@ class ReadmeIT {
         return code.replace("http://localhost:7070", "http://127.0.0.1:" + server.port());
     }
 
-    /** Returns a program that can import the npm package, and with the samples of 0.1.0 also {@code ws}. */
+    /** Returns a program that can import the npm package. */
     private static ProcessCommand program(String name, String javaScript) throws IOException {
         Path file = Files.createDirectories(Samples.install("samples/module").resolve("dist")).resolve(name);
         Files.writeString(file, javaScript);

@@ -114,28 +114,14 @@ class ReleasedManualIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"samples/assistant", "samples/module"})
+    @ValueSource(strings = {"samples/assistant", "samples/board", "samples/module"})
     void samplesInTypeScript(String sample) throws IOException {
         // These have a link to the npm package of this build.
         Path packages = Samples.install(sample).resolve("node_modules");
         Path link = Files.createSymbolicLink(manual.resolve(sample).resolve("node_modules"), packages);
         try {
-            // The samples of 0.1.0 have TypeScript 5, which did not check imports such as that of a stylesheet.
-            assertThat(ProcessCommand.of(packages.resolve(".bin/tsc").toString(), "--noEmit",
-                    "--noUncheckedSideEffectImports", "false").folder(manual.resolve(sample)).run()).isEmpty();
-        } finally {
-            Files.delete(link);
-        }
-    }
-
-    /* For 0.1.0: its board needs Tiptap's binding for React, which the present one lacks. So it gets its own packages. */
-    @Test
-    void theBoardInTypeScript() throws IOException {
-        Path link = Files.createSymbolicLink(manual.resolve("browser"), ROOT.resolve("browser"));
-        try {
-            Path sample = Samples.install(manual.resolve("samples/board").toString());
-            assertThat(ProcessCommand.of(sample.resolve("node_modules/.bin/tsc").toString(), "--noEmit").folder(sample)
-                    .run()).isEmpty();
+            assertThat(ProcessCommand.of(packages.resolve(".bin/tsc").toString(), "--noEmit")
+                    .folder(manual.resolve(sample)).run()).isEmpty();
         } finally {
             Files.delete(link);
         }

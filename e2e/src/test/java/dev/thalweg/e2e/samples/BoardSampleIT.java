@@ -71,8 +71,6 @@ class BoardSampleIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
-    /* For 0.1.0: whether this runs its sample, which has no bell and an editor of its own. */
-    private boolean released;
     private String address;
     private String board;
     private Page owner;
@@ -85,7 +83,6 @@ class BoardSampleIT {
     void threeUsersShareABoard(@TempDir Path data) throws Exception {
         String copy = System.getProperty("thalweg.board");
         Path folder = copy == null ? Samples.install("samples/board") : Path.of(copy);
-        released = !Files.exists(folder.resolve("page/Archive.tsx"));
         Files.createDirectory(data.resolve("documents"));
         for (String file : List.of("accounts.mv.db", "documents/documents.sqlite")) {
             Files.copy(ROOT.resolve("e2e/released/data/a47e5cbc/board").resolve(file), data.resolve(file));
@@ -308,7 +305,7 @@ class BoardSampleIT {
     private void followAMention() {
         Page home = owner.context().newPage();
         home.navigate(address);
-        Locator mention = released ? home.getByLabel("Mentions").getByRole(AriaRole.LINK) : notifications(home, 1);
+        Locator mention = notifications(home, 1);
         assertThat(mention).containsText("guest");
         mention.click();
         assertThat(home.getByLabel("Card title")).hasValue(NOTES);
@@ -491,7 +488,7 @@ class BoardSampleIT {
         check(guest, "phone");
 
         card(owner, "Test on phones").click();
-        owner.waitForFileChooser(() -> button(owner, released ? "Image" : "Picture").click())
+        owner.waitForFileChooser(() -> button(owner, "Picture").click())
                 .setFiles(ROOT.resolve("docs/console.png"));
         card(guest, "Test on phones").tap();
         awaitImage(guest.locator(".tiptap [data-attachment=loaded]"));
