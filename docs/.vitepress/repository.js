@@ -9,6 +9,7 @@ const ABSOLUTE = /^(?:[a-z][a-z0-9+.-]*:|\/)/i;
 /* Pages of the repository outside the folder docs, by their names on the site. */
 const PAGES = {
   "release-notes": "CHANGELOG.md",
+  "earlier-builds": "e2e/released/earlier-builds.md",
   contributing: "CONTRIBUTING.md",
   vulnerabilities: "SECURITY.md",
   benchmarks: "tools/bench/README.md",
