@@ -79,10 +79,10 @@ test("each reason of the service and the client has a translation", async () => 
     assert.deepEqual(reasons.flatMap(({ key }) => fullQuota({ status: 429, key }) ?? []), ["storage", "storage", "documents", "connections"]);
 });
 
-test("a sentence is looked up only if it has come from 0.1.0 without labels", () => {
+test("a sentence is looked up only if it has come without labels", () => {
     assert.deepEqual(reasons.filter(({ reason, code }) => reasonKeyOf({ reason, code }) || formText(problemOf({ reason, code }), german) !== reason), []);
     const unknown = reasons.filter(({ reason }) => !reasonKeyOf({ reason, unlabelled: true }));
-    // No edit that 0.1.0 has stored and no 403 of its history has these, or the client labels them.
+    // No edit that 0.1.0 has stored has these, or the client labels them.
     assert.deepEqual(unknown.filter(({ key }) => !/InvalidToken|SignedOut/.test(key)).map(({ method, constant }) => method ?? constant), [
         "failed", "busy", "tooLarge", "placeDeleted", "DeviceStore.CLEARED", "otherUser", "suspended", "commentsNotRestored", "documentsFull",
         "tooManyConnections", "invalidValue", "editRejected"]);

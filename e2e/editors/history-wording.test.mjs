@@ -45,10 +45,6 @@ test("a refusal shows the reason of a rule, and nothing that is meant for develo
     assert.equal(failureOf({ status: 403, retryable: false, message: "tokenProvider: GET /thalweg/token gave 403" }, german), german.reasonNoAccess);
     assert.equal(refused("Reworded", { key: "reasonInvalid" }), german.reasonInvalid);
     assert.equal(failureOf({ status: 403, retryable: true, message: '{"error":"Forbidden"}' }, german), german.reasonFailed);
-
-    const of010 = (sentence) => refused(sentence, { unlabelled: true });
-    assert.deepEqual(["Der Dienstplan ist abgeschlossen", "The document is locked", 'form cannot be {"room":null} (room is required)'].map(of010),
-        ["Der Dienstplan ist abgeschlossen", german.reasonLocked, german.reasonInvalid]);
 });
 
 test("a result names rows by their titles", (context) => {

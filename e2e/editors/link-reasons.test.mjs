@@ -49,14 +49,13 @@ test("the sentences that 0.1.0 has stored have translations", () => {
     assert.match(shown("This change cannot be saved, because it would also change or move the template tag {{#if due}}", "de"), /^Diese .+: \{\{#if due\}\}$/);
 });
 
-test("an opening fails with the key of the starter's refusal, also of one from 0.1.0", async () => {
+test("an opening fails with the key of the starter's refusal", async () => {
     const keyOf = (body) => {
         const tokenProvider = backendTokens("http://shop.test/thalweg", { fetch: async () => Response.json(body, { status: 403 }) });
         return new ThalwegClient({ url: "http://shop.test", tokenProvider }).getContainer("part-1", { initialObjects: {} }).catch(({ key }) => key);
     };
-    const bodies = [{ message: "Reworded", key: "linkUnreadable" }, { message: "This record does not exist or has been deleted" },
-        { message: "This record cannot be read from the database" }, { message: "Your organization is suspended" }, { message: "No" }];
-    assert.deepEqual(await Promise.all(bodies.map(keyOf)), ["linkUnreadable", "linkRecordMissing", "linkUnreadable", "reasonSuspended", undefined]);
+    const bodies = [{ message: "Reworded", key: "linkUnreadable" }, { message: "This record cannot be read from the database" }];
+    assert.deepEqual(await Promise.all(bodies.map(keyOf)), ["linkUnreadable", undefined]);
 });
 
 test("the text of a rule is not taken for a sentence of a link", () => {

@@ -256,17 +256,7 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
     const refused = status === 403 && (challenged || (body !== undefined && body.timestamp === undefined));
     const message =
         typeof body?.message === "string" && body.message ? body.message : `${url} responded with ${status}`;
-    // For 0.1.0: its starter sends no keys.
-    const key =
-        body?.key ??
-        (message.startsWith("This record ")
-            ? message.endsWith(" deleted")
-                ? "linkRecordMissing"
-                : "linkUnreadable"
-            : message === "Your organization is suspended"
-              ? "reasonSuspended"
-              : undefined);
-    throw new BackendError(message, status, !refused, body?.userId, key);
+    throw new BackendError(message, status, !refused, body?.userId, body?.key);
 }
 
 /* A token without a timeout is of a login that needs no session. Other responses need not name it. */

@@ -69,8 +69,6 @@ function presenceRenewal(container: EditedContainer): Renewal {
     const own = new Map<string, readonly string[]>();
     const publish = () => container.disposed || requests.set([...own.values()].flat().slice(-MAX_REQUESTS));
     const others = () => (container.disposed ? [] : requests.others());
-    // For 0.1.0: without this empty list, its pages repeat their selections while the text is edited.
-    publish();
     return {
         request(text, ids) {
             own.set(text, ids);

@@ -1,5 +1,6 @@
 // The members by which the programs of this package and its subpaths communicate. They are not API, but a page can combine
-// files of different releases, so their keys and meanings stay. The comments name the Java classes that define them.
+// files of this release and the last one, so a changed key or meaning must still work with that release.
+// The comments name the Java classes that define them.
 
 import type { TextDocument } from "../thalweg-local.js";
 import type { ClientOptions, EditPlace, UnsentEdit } from "../thalweg.js";
@@ -160,15 +161,15 @@ export interface WorkHooks {
     /** Sets whether the page has work for the document beside its edits. The client then keeps its user. */
     setUnsaved(unsaved: boolean): void;
     /** Returns whether the person with a user id may have another one in the next token. */
-    isChangingId?(userId: string): boolean;
+    isChangingId(userId: string): boolean;
     /** Returns what a record on the device names as its owner, or undefined while the user is unknown. */
-    owner?(): object | undefined;
+    owner(): object | undefined;
     /** Returns whether the user may take over a record with an owner. */
-    owns?(owner: object): boolean;
+    owns(owner: object): boolean;
     /** Call it after an edit with a secret. The tab then keeps nothing until the present work is saved. */
-    keepNothing?(): void;
+    keepNothing(): void;
     /** Returns whether the application has closed the container, or has received one that replaces it. */
-    isLeft?(): boolean;
+    isLeft(): boolean;
     /** Keeps other pages from taking the record with a key, until the returned function is called. */
     hold(key: string): () => void;
     /** Finds out whether the page of a record has ended. If so, no other page learns that before the listener has returned. */
@@ -197,7 +198,7 @@ export type ClientStores = readonly [
     options: ClientOptions,
     tenant: string,
     listStreams: (store: string, onlyOwn: boolean) => Promise<string>,
-    userIdOf?: (store: string) => string | undefined,
+    userIdOf: (store: string) => string | undefined,
 ];
 
 /** Returns what lists the stores of a client, or undefined if it has no service. */

@@ -1,4 +1,4 @@
-// Finds the key of a reason that has come without labels: 0.1.0 has stored it, or is the service that has sent it.
+// Finds the key of a reason that has come without labels, such as one that 0.1.0 has stored.
 
 /** A reason, with the labels that it may have. Without any, an application has worded it. */
 export interface Labelled {

@@ -124,7 +124,7 @@ export class KeptValues {
                         storage.removeItem(prefix + this.#id);
                     } else {
                         // The keys of a tab's storage name the user already.
-                        const owner = hasStore(this.container) ? workHooksOf(this.container)?.owner?.() : undefined;
+                        const owner = hasStore(this.container) ? workHooksOf(this.container)?.owner() : undefined;
                         storage.setItem(
                             prefix + this.#id,
                             JSON.stringify(
@@ -194,7 +194,7 @@ export class KeptValues {
                 const hooks = workHooksOf(this.container);
                 const others = Object.keys(storage).filter(isOther);
                 const own = others.filter((key) =>
-                    parse(storage.getItem(key)).every(({ owner }) => !owner || hooks?.owns?.(owner) !== false),
+                    parse(storage.getItem(key)).every(({ owner }) => !owner || hooks?.owns(owner) !== false),
                 );
                 for (const key of own) {
                     const take = () => {
@@ -217,7 +217,7 @@ export class KeptValues {
                         take();
                     }
                 }
-                return own.length === others.length || hooks?.owner?.() !== undefined;
+                return own.length === others.length || hooks?.owner() !== undefined;
             }) ?? false
         );
     }

@@ -109,7 +109,7 @@ export class StoredWork {
         }
         this.client = client;
         this.prefix = `thalweg/${store.length}/${store}/`;
-        this.#userId = () => userIdOf?.(store);
+        this.#userId = () => userIdOf(store);
         this.#options = { ...options, store };
         this.#tenant = tenant;
         this.#opening = store === (options.store ?? store) ? {} : anyUsersOpening();

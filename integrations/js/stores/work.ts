@@ -110,7 +110,7 @@ export class DocumentWork implements Author {
 
     get userId(): unknown {
         const id = this.container?.user?.["id"];
-        return typeof id === "string" && workHooksOf(this.link)?.isChangingId?.(id) ? undefined : id;
+        return typeof id === "string" && workHooksOf(this.link)?.isChangingId(id) ? undefined : id;
     }
 
     get tokenProvider(): object | undefined {
@@ -149,7 +149,7 @@ export class DocumentWork implements Author {
         const isReplaced =
             status === GONE &&
             this.container !== undefined &&
-            (this.hasStore || workHooksOf(this.link)?.isLeft?.() !== false);
+            (this.hasStore || workHooksOf(this.link)?.isLeft() !== false);
         return piecesOf({
             hasStatus: page.hasStatus,
             storeWorks: this.storeWorks,

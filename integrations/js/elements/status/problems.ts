@@ -148,10 +148,7 @@ class Problems {
         const { container } = this;
         this.#uploadDismissed &&= full !== undefined;
         this.#suspended &&= connectionState === "disconnected" || connectionState === "connecting";
-        // For 0.1.0: its deferrals have no keys. None has the text of a rule.
-        this.#watchRelease(
-            deferred !== undefined && reasonKeyOf({ ...deferred, unlabelled: true }) === "reasonEarlierRelease",
-        );
+        this.#watchRelease(deferred?.key === "reasonEarlierRelease");
         // A draft is read-only while it is being merged.
         this.#blocked =
             readOnly && dirty && connectionState !== "closed" && !("merge" in container)

@@ -49,7 +49,7 @@ export class Secrets {
         );
         // Only the place of a removal or a move has the values of its node, and not its operation.
         if (places.some(({ action }) => action === "set" || action === "insert")) {
-            workHooksOf(container)?.keepNothing?.();
+            workHooksOf(container)?.keepNothing();
         }
         return places.length > 0;
     }

@@ -21,8 +21,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ben removes a card in whose text Ada has just typed. */
 class LateRemovalTest {
@@ -97,28 +95,27 @@ class LateRemovalTest {
         assertThat(service.keys(id)).containsExactly("copy");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aCommentCountsOnlyForAClientWithTheSecondRules(boolean second) throws Exception {
+    /* For 0.2.0. */
+    @Test
+    void theSecondScopeIsConfirmed() throws Exception {
         ben.cut();
         ben = RawClient.open(service.server);
-        ben.statedScopes = second ? List.of(Rebasing.RETURNS_LATE, Rebasing.SECOND_RULES)
-                : List.of(Rebasing.RETURNS_LATE);
+        ben.statedScopes = List.of(Rebasing.RETURNS_LATE, Rebasing.SECOND_RULES);
         ben.connect(id, "write", TestTokens.of(id, Scopes.ALL), true, null);
-        assertThat(ben.accepted().object("claims").array("scopes").strings().contains(Rebasing.SECOND_RULES))
-                .isEqualTo(second);
+
+        assertThat(ben.accepted().object("claims").array("scopes").strings()).contains("thalweg:late-2");
+    }
+
+    @Test
+    void aMissedCommentDefersIt() throws Exception {
         String path = ((JsonObject) JsonValue.parse(String.valueOf(handle.get()))).string("url");
         JsonObject comment = ((JsonObject) JsonValue.parse(set("thread", "1"))).with("marks", Marks.about("", path));
         beforeTyping = RawClient.sn(ada.accepted(comment.toJson())) - 1;
 
         send(REMOVAL, JsonObject.EMPTY);
 
-        if (second) {
-            assertThat(ben.nack().string("message")).isEqualTo(Reasons.outdated().sentence());
-        } else {
-            awaitStored();
-        }
-        assertThat(service.keys(id).contains("card")).isEqualTo(second);
+        assertThat(ben.nack().string("message")).isEqualTo(Reasons.outdated().sentence());
+        assertThat(service.keys(id)).contains("card");
     }
 
     @Test

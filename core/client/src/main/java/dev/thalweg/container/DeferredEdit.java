@@ -1,6 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.platform.internal.Reason;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +39,7 @@ public final class DeferredEdit {
 
     /** Returns the name of the elements' text for that reason, such as {@code reasonStorageFull}, or null. */
     public @Nullable String key() {
-        // For 0.1.0: its deferrals have no keys.
-        return key == null ? Reason.quotaIn(reason) : key;
+        return key;
     }
 
     /** Returns how often the service has deferred the edit since the document was opened: at least 1. */

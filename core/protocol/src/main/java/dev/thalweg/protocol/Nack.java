@@ -6,7 +6,6 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
-import dev.thalweg.platform.internal.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,11 +104,6 @@ public record Nack(
         String type = content.optionalString("type");
         int code = content.optionalInteger("code", 0, 999, 400);
         String key = content.optionalString("key");
-        if (key == null && code == 429) {
-            // For 0.1.0: it sends only the sentences of the two deferrals on which a client acts.
-            key = message.contains("brought back") ? Reason.CONCURRENT
-                    : message.contains("lacks the bytes") ? Reason.MISSING_BYTES : null;
-        }
         DocumentMessage operation = code == 403 && object.get("operation") instanceof JsonObject sent
                 ? new DocumentMessage(sent.optionalInteger("clientSequenceNumber", -1, Integer.MAX_VALUE, -1), -1,
                         MessageType.OP, null,

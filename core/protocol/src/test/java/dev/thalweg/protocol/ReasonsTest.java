@@ -72,12 +72,7 @@ class ReasonsTest {
     }
 
     @Test
-    void theRefusalsOf010GetTheKeysOnWhichClientsAct() throws Exception {
-        for (Reason reason : List.of(Reasons.outdated(), Reasons.missingBytes())) {
-            JsonObject content = JsonObject.builder().put("code", 429).put("message", reason.sentence()).build();
-
-            assertThat(Nack.read(JsonObject.of("content", content)).key()).isEqualTo(reason.key());
-        }
+    void theSentenceOfAQuotaGetsItsKey() {
         for (Reason reason : List.of(Reasons.storageFull("north", 9, 10, 2), Reasons.documentsFull("north", 9, 9),
                 Reasons.tooManyConnections(2))) {
             assertThat(Failure.temporary(429, "POST /blobs gave 429: " + reason.sentence()).key())
@@ -97,7 +92,7 @@ class ReasonsTest {
     }
 
     @Test
-    void aRejectionOf010WithoutAKeyIsUnlabelled() {
+    void aRejectionWithoutAKeyIsUnlabelled() {
         Nack nack = new Nack(-1, 403, Nack.Type.BAD_REQUEST, "Edit rejected: No", 0, null);
 
         assertThat(Objects.requireNonNull(Rejections.read(nack)).labels().toJson()).isEqualTo("{\"unlabelled\":true}");

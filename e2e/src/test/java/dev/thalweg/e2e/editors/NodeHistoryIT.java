@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -128,11 +127,9 @@ class NodeHistoryIT extends OrderForms {
     }
 
     @Test
-    void refusesAnObjectAndTheUnfilteredResponseOf010() {
-        String request = "return ada.client.changes(ada.container.id, 0, 0, { node: %s }).catch(({ message }) => message)";
-        assertEquals("node must be an identifier, was {\"id\":1}", run(request.formatted("{ id: 1 }")));
-        page.route("**/history/changes?*", route -> route
-                .fulfill(new Route.FulfillOptions().setContentType("application/json").setBody("{\"edits\":[]}")));
-        assertEquals("the service cannot list the changes of a node", run(request.formatted("'card'")));
+    void refusesAnObjectAsTheNode() {
+        assertEquals("node must be an identifier, was {\"id\":1}",
+                run("return ada.client.changes(ada.container.id, 0, 0,"
+                        + " { node: { id: 1 } }).catch(({ message }) => message)"));
     }
 }

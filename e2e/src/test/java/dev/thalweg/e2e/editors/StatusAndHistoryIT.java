@@ -226,15 +226,14 @@ class StatusAndHistoryIT extends OrderForms {
         assertThat(notice).containsText("Please sign in again. Your changes are kept on this device.Reload");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"'message': 'Reworded', 'key': 'reasonStorageFull', 'arguments': []",
-        "'message': 'The tenant has stored 9 bytes; its quota is 9'"})
-    void explainsAFullQuotaByItsKeyOrByTheSentenceOf010(String members) {
+    @Test
+    void explainsAFullQuotaByItsKey() {
         visit(WRITER, "");
         browser.expect(".*429.*");
         page.route(Pattern.compile("blobs|attachments"), route -> route.fulfill(new Route.FulfillOptions()
                 .setStatus(429).setContentType("application/json")
-                .setBody(("{'code': 429, " + members + "}").replace('\'', '"'))));
+                .setBody("{'code': 429, 'message': 'Reworded', 'key': 'reasonStorageFull', 'arguments': []}"
+                        .replace('\'', '"'))));
         assertEquals("reasonStorageFull",
                 page.evaluate("ada.container.uploadBlob(new Uint8Array(9)).catch(({ key }) => key)"));
         assertThat(notice).containsText("is full");

@@ -122,7 +122,7 @@ final class AuthorCheck {
                 : Reasons.otherQuotation();
     }
 
-    /* The surroundings can differ: pages of an earlier release do not copy them, and an erasure deletes them. */
+    /* The surroundings can differ: stored replies of an earlier release lack them, and an erasure deletes them. */
     private static boolean isSame(Quotation one, Quotation other) {
         return one.text().equals(other.text()) && one.quote().equals(other.quote());
     }

@@ -47,8 +47,8 @@ public record Reason(String sentence, JsonObject labels) {
     }
 
     /**
-     * Returns the key of a quota that a refusal with the status 429 names, or null. 0.1.0 sends no keys, and has stored
-     * these sentences with the blobs that wait for space.
+     * Returns the key of a quota that a refusal with the status 429 names, or null. A refusal can lack
+     * its key: 0.1.0 has stored only these sentences with the blobs that wait for space.
      */
     public static @Nullable String quotaIn(String message) {
         return message.contains(" bytes; its quota is ") ? STORAGE_FULL

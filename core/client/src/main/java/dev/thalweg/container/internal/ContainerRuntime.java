@@ -182,7 +182,7 @@ public final class ContainerRuntime implements Container {
         signals = new Signals(events, audience, connection, election);
         deferrals = new Deferrals(timers, events, quorum, deltas, connection, pending, submissions, resubmissions,
                 withdrawals);
-        Nacks nacks = new Nacks(timers, events, deltas, connection, pending, limits, noops, submissions, blobs, late,
+        Nacks nacks = new Nacks(timers, events, deltas, connection, pending, limits, noops, submissions, blobs,
                 resubmissions, withdrawals, deferrals, kept);
         Reloading reloading = new Reloading(connection, state, tasks, submissions);
         Resumption resumption = new Resumption(deltas, connection, noops, submissions, stores, blobs, returns, restores,

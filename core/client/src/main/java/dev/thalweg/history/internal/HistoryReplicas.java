@@ -216,6 +216,7 @@ public record HistoryReplicas<X extends Exception>(HistorySource<X> source, Stri
     public JsonObject changes(JsonObject arguments) throws X, ProtocolException, HistoryException {
         String node = NodeChanges.read(arguments);
         JsonObject page = changes(Points.read(source, arguments, "from"), Points.read(source, arguments, "to"), node);
+        // For 0.2.0: its clients refuse a response that does not repeat the node.
         return node == null ? page : page.with(HistoryRequest.NODE, JsonValue.of(node));
     }
 

@@ -70,7 +70,7 @@ public abstract class BatchAdmission {
         if (batch != null) {
             boolean rebases = declared.contains(Rebasing.SCOPE);
             if (declared.contains(Rebasing.RETURNS_LATE)) {
-                batch.checkLateEdits(!declared.contains(Rebasing.SECOND_RULES));
+                batch.checkLateEdits();
             }
             if (rebases && batch.missesCopy()) {
                 return Decision.outdated();

@@ -17,17 +17,12 @@ import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
-import dev.thalweg.driver.ConnectionRequest;
-import dev.thalweg.driver.DocumentService;
-import dev.thalweg.driver.ServiceFactory;
-import dev.thalweg.driver.internal.HistoryService;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.undo.UndoRedoStackManager;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -263,10 +258,8 @@ class LateDragsTest {
         assertThat(ada.threads()).hasSize(1);
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, 0", "false, 1"})
-    void aDeferredAssignmentIsReturnedOnlyIfTheServiceHasTheFirstRules(boolean confirms, int returned) {
-        rig.front = link -> confirms ? link : withoutStatedScopes(ServiceFactory.class, link);
+    @Test
+    void aDeferredAssignmentIsSentAgain() {
         Peer bob = rig.join();
         bob.link.pauseUp(true);
         play(new Board(bob.container), "sign");
@@ -278,7 +271,7 @@ class LateDragsTest {
         settle();
 
         assertThat(bob.events(ContainerEvent.Nacked.class)).hasSize(1);
-        assertThat(bob.rejected).hasSize(returned);
+        assertThat(bob.rejected).isEmpty();
         assertThat(bob.container.dirty()).isFalse();
     }
 
@@ -390,20 +383,6 @@ class LateDragsTest {
 
         assertThat(ada).hasToString("todo:; doing:; done: b");
         assertThat(bob.rejected).singleElement().satisfies(rejected -> assertThat(rejected.edits()).hasSize(2));
-    }
-
-    /* The service then confirms none. */
-    private static <T> T withoutStatedScopes(Class<T> type, T target) {
-        Class<?>[] types = {target instanceof HistoryService ? HistoryService.class : type};
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), types, (_, method, args) -> {
-            if (args != null && args[0] instanceof ConnectionRequest request) {
-                args[0] = new ConnectionRequest(request.client().granted(request.client().user(), List.of()),
-                        request.mode(), request.refreshToken());
-            }
-            Object result = method.invoke(target, args);
-            return result instanceof DocumentService document ? withoutStatedScopes(DocumentService.class, document)
-                    : result;
-        }));
     }
 
     private void settle() {

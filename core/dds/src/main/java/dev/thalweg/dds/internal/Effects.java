@@ -14,9 +14,6 @@ public interface Effects {
     /** Returns whether another client has put a value into a place that the operation's author has not seen. */
     boolean isUnseen(Object place);
 
-    /** Returns whether the parent that another client has given to a node counts as work. */
-    boolean countsParents();
-
     /** Returns whether the operation may replace an unseen object that has only been assigned, as it may a number. */
     boolean lastAssignmentWins();
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The reasons with which the service and the client explain why an edit or a request has failed. Other clients show the
- * sentences, and pages of 0.1.0 recognize them, so their wording must not change. Each method has an example in the test
+ * sentences, so their wording must not change. Each method has an example in the test
  * resource {@code reasons.json}, for whose key the elements must have a text.
  */
 public final class Reasons {

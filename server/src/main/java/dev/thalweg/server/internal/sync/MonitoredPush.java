@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 /**
  * Reports the pushes of a user to the monitor of a service.
  *
- * @param user empty if a node of an earlier release has forwarded them
+ * @param user empty if the token names none
  * @param creating is called for the push that creates the document
  */
 record MonitoredPush(ServerMonitor monitor, DocumentKey key, String user, BiConsumer<DocumentKey, String> creating)

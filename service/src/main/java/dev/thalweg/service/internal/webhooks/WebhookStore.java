@@ -191,7 +191,7 @@ final class WebhookStore {
     private static Start start(Transaction work, Delivery delivery) throws SQLException {
         Start repeated = work.first(row -> new Start(row.getLong(1), row.getInt(2)), "SELECT requested, attempts"
                 + " FROM account_webhook_repetition" + OF_DELIVERY, delivery.webhookId(), delivery.eventId());
-        // For 0.1.0: it repeats a delivery by moving its creation, and counts its attempts anew.
+        // A stored repetition is outdated if 0.1.0 has made a later one, which moved the creation and reset the attempts.
         return repeated == null || repeated.time() < delivery.created() ? new Start(delivery.created(), 0) : repeated;
     }
 

@@ -17,13 +17,8 @@ import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.internal.ServerAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.Balancer;
-import dev.thalweg.testkit.process.ProcessCommand;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,13 +27,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import javax.sql.DataSource;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The lease follows the users of whole services, which share a database without a cluster. */
 @Tag("slow")
@@ -204,56 +196,5 @@ class LeaseHandoverTest {
 
         save(plan, "ada");
         assertHolders("blue");
-    }
-
-    /* For 0.1.0: its lease, which neither asks nor yields. */
-    private AutoCloseable releasedWorker(Path folder, DataSource tables) throws Exception {
-        String name = DocumentLease.class.getName();
-        String source = "service/embedded/src/main/java/" + name.replace('.', '/') + ".java";
-        ProcessCommand.of(Path.of(System.getProperty("thalweg.root"), "tools/scripts/released-files").toString(),
-                folder.toString(), source).run();
-        // Under another name, because the class path has that of this release.
-        Path renamed = Files.writeString(folder.resolve("ReleasedLease.java"),
-                Files.readString(folder.resolve(source)).replace("DocumentLease", "ReleasedLease"));
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-d", folder.toString(),
-                renamed.toString())).isZero();
-        return part((AutoCloseable) part(new URLClassLoader(new URL[] {folder.toUri().toURL()}))
-                .loadClass(name.replace("DocumentLease", "ReleasedLease")).getMethod("request", DataSource.class)
-                .invoke(null, tables));
-    }
-
-    @Test
-    void aWorkerOfTheLastReleaseGetsNoLeaseThatIsHandedOver(@TempDir Path folder) throws Exception {
-        EmbeddedService blue = start("blue");
-        save(get(blue.client("job").open("plan")), "job");
-        AutoCloseable worker = releasedWorker(folder, part(PostgresDatabase.open(database)).pool());
-        EmbeddedService green = start("green");
-
-        ThalwegClient ada = client(green.address(), "ada", Scopes.ALL);
-        save(retry(() -> ada.open("plan")), "ada");
-
-        assertThat(worker.getClass().getMethod("problem").invoke(worker)).isNotNull();
-        ServerAccess.connections(blue.server()).used();
-        await().atMost(LIMIT).until(() -> TestDatabase.query(TestDatabase.plain(database),
-                "SELECT count(*) FROM thalweg.single_service WHERE name LIKE '%asks%'").equals("1"));
-        ada.close();
-        green.close();
-        ThalwegClient bob = client(blue.address(), "bob", Scopes.ALL);
-        save(retry(() -> bob.open("plan")), "bob");
-        assertHolders("blue", "green", "blue");
-    }
-
-    @Test
-    void aWorkerOfTheLastReleaseKeepsItsLeaseUntilItStops(@TempDir Path folder) throws Exception {
-        AutoCloseable worker = releasedWorker(folder, part(PostgresDatabase.open(database)).pool());
-        EmbeddedService web = start("web");
-        ThalwegClient ada = client(web.address(), "ada", Scopes.ALL);
-        var _ = ada.openText("notes");
-
-        await().during(RENEWAL).atMost(LIMIT).until(() -> standsBy(web));
-        assertThat(worker.getClass().getMethod("problem").invoke(worker)).isNull();
-
-        worker.close();
-        save(retry(() -> ada.open("plan")), "ada");
     }
 }

@@ -208,7 +208,7 @@ class DeliveryAttemptsTest {
     }
 
     @Test
-    void aDeliveryOfTheLastReleaseContinuesItsCount() throws Exception {
+    void aDeliveryOfAnEarlierReleaseContinuesItsCount() throws Exception {
         path = "/old/webhooks/w";
         assertThat(delivery().toJson()).contains("\"attempts\":3", "responded 500", "\"history\":[]");
         sendAgain();

@@ -46,7 +46,7 @@ final class TabStorage {
      * @return whether the key exists
      */
     /*
-     * A short record stays as it is, which is faster, and which pages of earlier releases can read. Packing would lengthen one
+     * A short record stays as it is, which is faster. Packing would lengthen one
      * without repetitions. internal/hooks.ts reads the set of the keys that have failed.
      */
     @JSBody(params = {"key", "record", "instead"}, script = """

@@ -95,8 +95,6 @@ public final class Connection {
     public JsonObject user = JsonObject.EMPTY;
     /** The id of this client's user, once it has been connected. */
     public @Nullable String userId;
-    /** Whether the service of the last connection has confirmed {@link Rebasing#SECOND_RULES}. */
-    public boolean confirmed;
     private @Nullable ConnectionAttempt attempt;
     private @Nullable Subscription timer;
     public boolean refreshToken;
@@ -398,7 +396,7 @@ public final class Connection {
         refreshToken = false;
         refusedTokens = 0;
         scopes = new ArrayList<>(connected.claims().scopes());
-        confirmed = scopes.remove(Rebasing.SECOND_RULES);
+        scopes.remove(Rebasing.SECOND_RULES);
         userId = services.client().granted(connected.claims().user(), scopes).userId();
         // The connection of a draft has no user before it is merged.
         user = userId.isEmpty() ? user : connected.claims().user();

@@ -16,14 +16,14 @@ public final class Rebasing {
     public static final String RETURNS_LATE = "thalweg:late";
 
     /**
-     * For 0.1.0: the scope with which a client declares that it also counts parents and comments, and lets an assignment
-     * replace another. A service that checks this has it in the claims that it sends.
+     * For 0.2.0: its service checks late edits by older rules unless a client also states this scope, and its client does so
+     * unless the service has this scope in the claims that it sends.
      */
     public static final String SECOND_RULES = "thalweg:late-2";
 
     private Rebasing() {}
 
-    /** Returns the claims that a service sends to a client which has stated some scopes. */
+    /** For 0.2.0: returns the claims that a service sends to a client which has stated some scopes. */
     public static TokenClaims confirmed(List<String> stated, TokenClaims claims) {
         if (!stated.contains(SECOND_RULES)) {
             return claims;

@@ -8,8 +8,6 @@ public final class RestoreClient {
     public static final String TYPE = "restore";
     private static final String POINT = ";restores:";
     private static final String SINGLE = ";restore:single:";
-    /* For 0.1.0: its links let no restore without this or SINGLE delete a row or empty a text. */
-    private static final String VERSION = ";restore:version";
     /* Longer numbers would overflow. */
     private static final int MAX_DIGITS = 9;
 
@@ -17,7 +15,7 @@ public final class RestoreClient {
 
     /** Returns a client that restores the state at a sequence number. */
     public static Client of(Client client, int point) {
-        return of(client, VERSION, point);
+        return of(client, "", point);
     }
 
     /**

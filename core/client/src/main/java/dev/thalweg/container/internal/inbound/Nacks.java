@@ -11,7 +11,6 @@ import dev.thalweg.container.internal.edits.PendingBatch;
 import dev.thalweg.container.internal.edits.PendingState;
 import dev.thalweg.container.internal.edits.RejectedTyping;
 import dev.thalweg.container.internal.edits.Submissions;
-import dev.thalweg.container.internal.work.LateEdits;
 import dev.thalweg.container.internal.work.Resubmissions;
 import dev.thalweg.container.internal.work.Withdrawals;
 import dev.thalweg.container.internal.work.WorkStore;
@@ -42,7 +41,6 @@ public final class Nacks {
     private final NoopScheduler noops;
     private final Submissions submissions;
     private final AttachmentBlobs blobs;
-    private final LateEdits late;
     private final Resubmissions resubmissions;
     private final Withdrawals withdrawals;
     private final Deferrals deferrals;
@@ -57,7 +55,7 @@ public final class Nacks {
     private @Nullable Subscription delay;
 
     public Nacks(Timers timers, Events events, DeltaManager deltas, Connection connection, PendingState pending,
-            BatchLimits limits, NoopScheduler noops, Submissions submissions, AttachmentBlobs blobs, LateEdits late,
+            BatchLimits limits, NoopScheduler noops, Submissions submissions, AttachmentBlobs blobs,
             Resubmissions resubmissions, Withdrawals withdrawals, Deferrals deferrals, Supplier<WorkStore> store) {
         this.timers = timers;
         this.events = events;
@@ -68,7 +66,6 @@ public final class Nacks {
         this.noops = noops;
         this.submissions = submissions;
         this.blobs = blobs;
-        this.late = late;
         this.resubmissions = resubmissions;
         this.withdrawals = withdrawals;
         this.deferrals = deferrals;
@@ -114,7 +111,6 @@ public final class Nacks {
             blobs.missingAt = timers.now();
         }
         if (Reason.CONCURRENT.equals(worst.key())) {
-            late.firstRules |= !connection.confirmed;
             connection.reconnect(failure(worst, wait), 0);
         } else if (worst.type() == Nack.Type.THROTTLING) {
             connection.reconnect(failure(worst, wait));

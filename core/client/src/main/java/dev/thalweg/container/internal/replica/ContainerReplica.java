@@ -490,13 +490,13 @@ public final class ContainerReplica implements Interceptor {
         }
 
         @Override
-        public void checkLateEdits(boolean byFirstRules) {
+        public void checkLateEdits() {
             SequencedMessage message = messages.get(0);
             String clientId = String.valueOf(message.clientId());
             int reference = message.referenceSequenceNumber();
             // A summary does not tell where others have edited.
             missed = container.late.received.since(clientId, reference, reference < base.sequenceNumber()
-                    && container.parts.recent.hasOtherAfter(reference, clientId, first.batchId()), byFirstRules);
+                    && container.parts.recent.hasOtherAfter(reference, clientId, first.batchId()));
             // A batch that is sent again gets only the exact check, so that a wrong forecast cannot hold it up for ever.
             if (problem == null && !isOvertaken(first) && new LateForecast(container, operations, missed).isLate()) {
                 problem = ReplicaProblem.OUTDATED;

@@ -29,10 +29,8 @@ public interface ReplicaBatch {
     /**
      * Gives the batch the problem {@link ReplicaProblem.Kind#OUTDATED}, now or in {@link #apply}, if it destroys an edit that
      * its author has not seen. Only for authors that then return it.
-     *
-     * @param byFirstRules for 0.1.0: whether the author is a client of that release
      */
-    void checkLateEdits(boolean byFirstRules);
+    void checkLateEdits();
 
     /** Returns the release of its author's application, or 0. */
     int release();

@@ -159,11 +159,6 @@ public final class DocumentVersions {
                 outcome.succeeded(page);
                 return;
             }
-            // For 0.1.0: it ignores the argument, and lists the changes of all nodes.
-            if (arguments.has(HistoryRequest.NODE) && !page.has(HistoryRequest.NODE)) {
-                outcome.failed(Failure.permanent(501, "the service cannot list the changes of a node"));
-                return;
-            }
             earlier.addAll(edits.values());
             JsonValue next = page.get("next");
             if (next == null) {

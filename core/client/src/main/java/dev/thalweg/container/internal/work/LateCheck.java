@@ -46,11 +46,6 @@ public class LateCheck implements Effects {
          * @param place one of the channel, null for all its content, or without a channel a subject
          */
         default void addUsers(@Nullable Channel channel, @Nullable Object place, Set<JsonValue> users) {}
-
-        /** For 0.1.0: returns whether its rules apply, which do not count parents and comments, but each assignment. */
-        default boolean byFirstRules() {
-            return false;
-        }
     }
 
     /** Unless it is null, it receives those whose work the operation meets, by the nodes and fields that it edits. */
@@ -104,13 +99,8 @@ public class LateCheck implements Effects {
     }
 
     @Override
-    public boolean countsParents() {
-        return isLate() && !missed.byFirstRules();
-    }
-
-    @Override
     public boolean lastAssignmentWins() {
-        return !missed.byFirstRules() && !marks.has(Marks.FORM);
+        return !marks.has(Marks.FORM);
     }
 
     @Override

@@ -56,8 +56,6 @@ public final class LateEdits {
     int seen;
     /** Whether a late edit comes from a store, which lacks what that has missed. */
     boolean unknown;
-    /** For 0.1.0: whether its service has deferred a batch since the last check. It would defer that again and again. */
-    public boolean firstRules;
 
     private final QuorumState quorum;
     private final Connection connection;
@@ -176,7 +174,7 @@ public final class LateEdits {
     boolean mayHaveAny() {
         joinedAt = joinedAt > 0 ? joinedAt : quorum.joinedAt(String.valueOf(connection.clientId()));
         // The merge of a draft fails instead.
-        return !state.draft && (marked || missed(false).any());
+        return !state.draft && (marked || missed().any());
     }
 
     /** Marks the late edits. Returns the code of the oldest one, whose batches must be withdrawn next, or null. */
@@ -187,7 +185,6 @@ public final class LateEdits {
         if (code == null) {
             marked = false;
             unknown = false;
-            firstRules = false;
             seen = submissions.reference();
             return null;
         }
@@ -239,9 +236,9 @@ public final class LateEdits {
     /** Marks the late edits. */
     public void mark() {
         // Without a late batch, a later removal can contain more.
-        boolean found = missed(false).any();
+        boolean found = missed().any();
         while (found) {
-            found = markOnce(missed(false)) || firstRules && markOnce(missed(true));
+            found = markOnce(missed());
             marked |= found;
         }
     }
@@ -286,8 +283,8 @@ public final class LateEdits {
         }
     }
 
-    private LateCheck.Missed missed(boolean byFirstRules) {
-        return received.since("", seen, unknown, byFirstRules);
+    private LateCheck.Missed missed() {
+        return received.since("", seen, unknown);
     }
 
     /* Returns the pending batches as they were before they were joined. */

@@ -27,7 +27,7 @@ public final class ReceivedEdits {
     private final Submissions submissions;
     private final Reachability handles;
     private final LateEdits late;
-    private final LateCheck.Missed nothing = new Since("", Integer.MAX_VALUE, false, false);
+    private final LateCheck.Missed nothing = new Since("", Integer.MAX_VALUE, false);
     /* While the service applies a batch that it checks: what its author has missed, and the checks so far. */
     private LateCheck.Missed missed = nothing;
     private final List<LateCheck> checks = new ArrayList<>();
@@ -47,10 +47,9 @@ public final class ReceivedEdits {
      * Returns what a client has missed after a sequence number.
      *
      * @param unknown whether some of these edits were not noted, so that each place may have one
-     * @param first   see {@link LateCheck.Missed#byFirstRules}
      */
-    public LateCheck.Missed since(String clientId, int sequenceNumber, boolean unknown, boolean first) {
-        return new Since(clientId, sequenceNumber, unknown, first);
+    public LateCheck.Missed since(String clientId, int sequenceNumber, boolean unknown) {
+        return new Since(clientId, sequenceNumber, unknown);
     }
 
     /** Begins to check the following operations, given what their author has missed, or ends that. */
@@ -119,10 +118,8 @@ public final class ReceivedEdits {
         private final String clientId;
         private final int seen;
         private final boolean unknown;
-        private final boolean first;
 
-        Since(String clientId, int seen, boolean unknown, boolean first) {
-            this.first = first;
+        Since(String clientId, int seen, boolean unknown) {
             this.clientId = clientId;
             this.seen = seen;
             this.unknown = unknown;
@@ -134,11 +131,6 @@ public final class ReceivedEdits {
             if (times != null) {
                 times.addUsers(place, seen, users);
             }
-        }
-
-        @Override
-        public boolean byFirstRules() {
-            return first;
         }
 
         @Override
@@ -154,7 +146,7 @@ public final class ReceivedEdits {
 
         /* A draft cannot give back one edit and keep the others. */
         private boolean countsSubjects() {
-            return !first && !state.draft;
+            return !state.draft;
         }
 
         @Override

@@ -50,8 +50,7 @@ final class CommitEffects {
     /** Reports the effects of the last commit of the trunk. */
     static void ofReceived(TreeKernel kernel, Commit commit, Effects effects) {
         Timeline timeline = kernel.timeline;
-        boolean parents = effects.countsParents();
-        if (effects.isLate() && (mayDestroy(commit, effects) || parents && kernel.reinsertions.inserts(commit))) {
+        if (effects.isLate() && (mayDestroy(commit, effects) || kernel.reinsertions.inserts(commit))) {
             timeline.showTrunk(timeline.end() - 1);
             CommitEffects found = new CommitEffects(kernel, commit, effects, new HashSet<>());
             boolean overtaken = new Parents(kernel, List.of(commit)).overtaken;
@@ -59,7 +58,7 @@ final class CommitEffects {
             kernel.reinsertions.before(commit, List.of(commit.revision.session, commit.reference));
             timeline.showTrunk(timeline.end());
             // Only its author can leave an element out, or knows the later steps.
-            if (kernel.reinsertions.after(commit) && parents || overtaken) {
+            if (kernel.reinsertions.after(commit) || overtaken) {
                 effects.strands();
             } else if (!found.strands()) {
                 found.reportRemovals();
@@ -85,7 +84,7 @@ final class CommitEffects {
                     gone);
             reinsertions.before(found.commit, found.commit.batch);
             timeline.push(found.commit, Commit.TRUNK);
-            if (reinsertions.after(found.commit) && found.effects.countsParents() && late.add(found.commit)) {
+            if (reinsertions.after(found.commit) && found.effects.isLate() && late.add(found.commit)) {
                 found.effects.strands();
             }
             if (late.contains(found.commit) || found.strands() || found.isTooDeep()) {
@@ -119,7 +118,7 @@ final class CommitEffects {
             for (Commit commit : path.commits) {
                 Effects effects = Objects.requireNonNull(commits.get(commit));
                 // The author's own client can also have moved it, in the page before a reload.
-                if (effects.countsParents()
+                if (effects.isLate()
                         && (place == null || !forest.inDocument(path.node) || effects.isUnseen(place))) {
                     effects.overrides(path.last == null);
                     reportOther(path.node, effects);

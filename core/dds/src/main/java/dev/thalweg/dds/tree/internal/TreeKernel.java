@@ -689,7 +689,7 @@ public final class TreeKernel
             forest.adopting = own == null && initial.uninitialized() ? initial : null;
             Commit commit = codec.decode(json, reference, false);
             commit.local = local;
-            if (receiving != null && receiving.countsParents()) {
+            if (receiving != null && receiving.isLate()) {
                 Parents.noteOriginsOfLast(timeline, commit);
             }
             if (own == null) {

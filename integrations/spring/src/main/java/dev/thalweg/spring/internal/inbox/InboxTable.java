@@ -26,7 +26,7 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     private static final String OF_USER = " where tenant_id = :tenant and user_id = :user";
     private static final String REMINDED = "update thalweg_inbox set claimed = false, remind_at = null" + OF_USER
             + " and claimed = true and remind_at = :until";
-    /* Follows the reason of a row whose place is a text. 0.1.0 would take that for a deleted thread, and delete the row. */
+    /* Follows the reason of a row whose place is a text. */
     private static final String IN_TEXT = "-in-text";
     /* A later release may write other reasons while this one still runs. */
     private static final String SELECT = "select event_id, document_id, internal, thread_id, comment_id, reason,"

@@ -196,7 +196,7 @@ class InboxCardsTest {
         assertThat(pages("wim")).containsExactly("suggestion Ropes /app/cards/a?thalweg-thread=" + suggestion);
         assertThat(office.state("wim", "document=" + id).array("marks").toJson())
                 .contains("\"thread\":\"\",\"comment\":\"" + suggestion);
-        assertThat(rowsOf010()).isZero();
+        assertThat(rowsOfThreads()).isZero();
 
         until(() -> board.read(now -> !Suggestions.list(now.text(0)).isEmpty()));
         change(board, now -> Suggestions.accept(now.text(0), suggestion));
@@ -205,8 +205,8 @@ class InboxCardsTest {
         assertThat(pages("wim")).isEmpty();
     }
 
-    /* It would take their places for threads, find none, and delete the rows. */
-    private int rowsOf010() {
+    /* The stored reasons of notices and of rows in texts differ from these. */
+    private int rowsOfThreads() {
         return office.rows("reason in ('mention', 'comment', 'reply', 'resolved', 'suggestion', 'decision')");
     }
 
@@ -226,7 +226,7 @@ class InboxCardsTest {
                 "notice Tents /app/cards/b", "notice Tents /app/cards/b");
         assertThat(office.state("bo", "document=" + id).toJson()).doesNotContain("first");
         assertThat(office.sql.queryForList("select * from thalweg_inbox").toString()).doesNotContain("Words", "Tents");
-        assertThat(rowsOf010()).isZero();
+        assertThat(rowsOfThreads()).isZero();
 
         office.markRead("bo", "ids=" + office.entries("bo").get(1).array("ids").strings().getFirst());
         notifier.send("bo", id, "b", "second");

@@ -36,8 +36,7 @@ public record LockCall(TokenClaims claims, Loop loop,
     @Override
     public void connected(DocumentConnection connection) {
         connection.leave();
-        response.complete(new ConnectError(503, "The document is on a server of an earlier release, which cannot"
-                + " do this; try again when all servers are upgraded", 10));
+        response.completeExceptionally(new IllegalStateException("the owner has taken a request for a client"));
     }
 
     @Override

@@ -184,7 +184,7 @@ final class ClusterDocuments implements DocumentHost {
         if (client != null) {
             client.received(message);
         } else {
-            // A node of an earlier release leaves when a repetition is refused, but keeps its client.
+            // If that node still has the client, its edits would otherwise be ignored for as long as it stays connected.
             links.apply(node)
                     .send(new RelayMessage.Closed(connection, "The server of the document has ended the connection"));
         }

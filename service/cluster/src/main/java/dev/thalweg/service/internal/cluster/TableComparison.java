@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class TableComparison {
     /* A running node renews its row at least once in so many readings, and its cluster learns of a new node. */
     private static final int SETTLED = 3;
-    /* A node of an earlier release never leaves its cluster, so the larger cluster waits only so long for that. */
+    /* Both clusters can count themselves as the larger one, so each waits only so long for the other to leave. */
     private static final int WAIT_FOR_SMALLER = 8;
 
     /**

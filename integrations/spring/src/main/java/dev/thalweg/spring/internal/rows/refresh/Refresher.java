@@ -286,9 +286,7 @@ public final class Refresher {
             try {
                 return merge(client, form, removal);
             } catch (ServiceException e) {
-                // For 0.1.0: such an owner sends only the sentence.
-                if (Objects.equals(e.failure().key(), OTHER_RECORD.key())
-                        || e.failure().message().endsWith(OTHER_RECORD.sentence())) {
+                if (Objects.equals(e.failure().key(), OTHER_RECORD.key())) {
                     break;
                 } else if (e.failure().code() != 409) {
                     throw e;

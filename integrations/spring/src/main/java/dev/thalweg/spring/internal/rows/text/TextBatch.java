@@ -51,8 +51,8 @@ public record TextBatch(Ids ids, String clientId, int sequenceNumber, int stored
     public static @Nullable TextBatch of(Submission submission) {
         ReplicaBatch batch = Objects.requireNonNull(submission.edit());
         Ids ids = Ids.of(batch.id(), batch.count());
-        // For 0.1.0: without a store, its clients join batches without saying so, and the later ones would be lost.
-        if (ids == null || !submission.declared().contains(Rebasing.SECOND_RULES)) {
+        // Other clients, such as Fluid's, may join batches without saying so, and the later ones would be lost.
+        if (ids == null || !submission.declared().contains(Rebasing.RETURNS_LATE)) {
             return null;
         }
         SequencedMessage last = submission.messages().getLast();
