@@ -1,6 +1,7 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.dds.Listener;
+import dev.thalweg.platform.EventSource;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import java.util.concurrent.CompletableFuture;
@@ -52,9 +53,45 @@ public interface Shared<T> extends AutoCloseable {
 
     /**
      * Notifies a listener after changes, local and remote: once for all that were made in one turn of the client's
-     * thread. This includes the data structures of a document that are reached through handles.
+     * thread. This includes the data structures of a document that are reached through handles. Once the program has asked a tree
+     * {@linkplain dev.thalweg.schema.TypedNode#hasPendingEdits() for pending edits}, their acknowledgement counts as a change.
      */
     Subscription subscribe(Consumer<? super T> listener);
+
+    /**
+     * Notifies a listener of the events of one data structure, local and remote, as they happen.
+     *
+     * {@snippet :
+     * board.subscribe(Board::cells, MapEvent.ValueChanged.class, event -> IO.println(event.key()));
+     * }
+     *
+     * <p>If the document is loaded again, the listener gets the events of the new structure. No event describes how that differs
+     * from the old one, so use {@link #follow} to keep a copy.
+     *
+     * @param source returns the structure, such as a map, a string, a tree or a typed view. For a local-first text, it is
+     *               {@code RichText::collaborative}
+     * @param type   the class of the events, or their interface for all of them
+     * @return can be cancelled on any thread
+     */
+    default <E> Subscription subscribe(Function<? super T, ? extends EventSource<? super E>> source, Class<E> type,
+            Consumer<? super E> listener) {
+        return follow(value -> source.apply(value).listen(event -> {
+            if (type.isInstance(event)) {
+                listener.accept(type.cast(event));
+            }
+        }));
+    }
+
+    /**
+     * Keeps something attached to the value, such as a view or the binding of a text area. A document gets new data structures
+     * when it is loaded again, for example after a long time offline, and the old ones no longer change.
+     *
+     * @param start is called now and for each later value. The subscription that it returns is cancelled on the client's thread:
+     *              before the next call, and when this is closed. If the first call throws, so does this method; the exceptions
+     *              of later calls are logged
+     * @return cancels that subscription and prevents further calls; can be cancelled on any thread
+     */
+    Subscription follow(Function<? super T, ? extends Subscription> start);
 
     /**
      * Returns a future that completes after {@link #close}, and fails with a {@link ServiceException} when this was closed for

@@ -1,17 +1,19 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.eventgraph.RowChange;
+import dev.thalweg.platform.EventSource;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.sync.internal.TableEditor;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
  * The tables of a local-first document, see {@link ThalwegClient#openTables(String)}. They merge like a
  * {@link dev.thalweg.eventgraph.TableDocument}. Use them only inside the methods of their {@link SharedDocument}.
  */
-public class Tables {
+public class Tables implements EventSource<RowChange> {
     private final TableEditor editor;
     private final UnaryOperator<String> authors;
 
@@ -42,5 +44,11 @@ public class Tables {
     /** Adds a listener for the changes of all tables. Cancel the subscription on the client's thread. */
     public Subscription subscribe(ChangeListener<RowChange> listener) {
         return editor.subscribe(listener::changed);
+    }
+
+    /** {@inheritDoc} The listener receives the changes of an edit or a merge one by one, after all of them were made. */
+    @Override
+    public Subscription listen(Consumer<? super RowChange> listener) {
+        return subscribe((changes, local) -> changes.forEach(listener));
     }
 }

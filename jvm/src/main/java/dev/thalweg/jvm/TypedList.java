@@ -1,12 +1,14 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.eventgraph.ListChange;
+import dev.thalweg.platform.EventSource;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.Reading;
 import dev.thalweg.schema.internal.Updates;
 import dev.thalweg.sync.internal.ListEditor;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -20,7 +22,7 @@ import java.util.function.UnaryOperator;
  *
  * @param <E> the type of an element
  */
-public class TypedList<E> {
+public class TypedList<E> implements EventSource<ListChange> {
     private final ListEditor editor;
     private final Codec<E> codec;
 
@@ -82,5 +84,11 @@ public class TypedList<E> {
     /** Adds a listener for changes. Cancel the subscription on the client's thread. */
     public Subscription subscribe(ChangeListener<ListChange> listener) {
         return editor.subscribe(listener::changed);
+    }
+
+    /** {@inheritDoc} The listener receives the changes of an edit or a merge one by one, after all of them were made. */
+    @Override
+    public Subscription listen(Consumer<? super ListChange> listener) {
+        return subscribe((changes, local) -> changes.forEach(listener));
     }
 }

@@ -1,6 +1,7 @@
 package dev.thalweg.text;
 
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.EventSource;
 import dev.thalweg.platform.Subscription;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Use it on the thread of its document. Applications do not implement this interface.
  */
-public interface CollaborativeText {
+public interface CollaborativeText extends EventSource<CollaborativeText.Changed> {
     /** The character that stands for a marker: U+FFFC. */
     char MARKER = '\uFFFC';
 
@@ -82,6 +83,11 @@ public interface CollaborativeText {
      * ahead of the event that the others receive.
      */
     Subscription subscribe(Consumer<? super Changed> listener);
+
+    @Override
+    default Subscription listen(Consumer<? super Changed> listener) {
+        return subscribe(listener);
+    }
 
     /**
      * Returns a position that follows edits, as JSON that this and other clients can pass to {@link #position}. It

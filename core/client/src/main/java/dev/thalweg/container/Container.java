@@ -8,6 +8,7 @@ import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.EventSource;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * forms a batch explicitly. No listener of these edits can split it: its transactions join the batch, and its other calls
  * that would end it wait for the end of the turn. A container must be used from one thread, the one that runs its timers.
  */
-public interface Container {
+public interface Container extends EventSource<ContainerEvent> {
     /** Creates a detached document, which exists only in this container until {@link #attach}. */
     static Container create(ContainerServices services, ContainerSchema schema) {
         return Loader.create(services, schema);
@@ -342,4 +343,9 @@ public interface Container {
 
     /** Adds a listener for events until the returned subscription is cancelled. */
     Subscription subscribe(Listener<? super ContainerEvent> listener);
+
+    @Override
+    default Subscription listen(Consumer<? super ContainerEvent> listener) {
+        return subscribe(listener::accept);
+    }
 }

@@ -24,6 +24,11 @@ public final class TypedArrayNode<E> {
         return node;
     }
 
+    /** Returns whether the array or an element {@linkplain TypedNode#hasPendingEdits() has edits} that the service has not acknowledged. */
+    public boolean hasPendingEdits() {
+        return node.hasPendingEdits();
+    }
+
     /** Returns the number of elements. */
     public int size() {
         return node.size();

@@ -1,6 +1,8 @@
 package dev.thalweg.schema;
 
+import dev.thalweg.dds.cell.CellEvent;
 import dev.thalweg.dds.cell.SharedCell;
+import dev.thalweg.platform.EventSource;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.internal.Updates;
 import java.util.function.Consumer;
@@ -11,7 +13,7 @@ import java.util.function.UnaryOperator;
  *
  * @param <T> the type of the value
  */
-public final class TypedCell<T> {
+public final class TypedCell<T> implements EventSource<CellEvent> {
     private final SharedCell cell;
     private final Codec<T> codec;
 
@@ -28,6 +30,11 @@ public final class TypedCell<T> {
     /** Adds a listener, which is notified after each change until the returned subscription is cancelled. */
     public Subscription subscribe(Consumer<? super TypedCell<T>> listener) {
         return cell.subscribe(event -> listener.accept(this));
+    }
+
+    @Override
+    public Subscription listen(Consumer<? super CellEvent> listener) {
+        return cell.listen(listener);
     }
 
     /** Returns the value. */

@@ -1,12 +1,13 @@
 package dev.thalweg.schema;
 
-import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.ChannelEvent;
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.ormap.OrMapMode;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.EventSource;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.internal.Updates;
 import java.util.List;
@@ -24,13 +25,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the values
  */
-public final class TypedMap<T> {
-    private final Object source;
+public final class TypedMap<T> implements EventSource<ChannelEvent> {
+    private final EventSource<? extends ChannelEvent> source;
     private final Keyed under;
     private final Codec<T> codec;
 
-    /** @param source a SharedObject or a Directory */
-    private TypedMap(Object source, Keyed under, Codec<T> codec) {
+    private TypedMap(EventSource<? extends ChannelEvent> source, Keyed under, Codec<T> codec) {
         this.source = source;
         this.under = under;
         this.codec = codec;
@@ -69,11 +69,13 @@ public final class TypedMap<T> {
      * the DDS name the changes.
      */
     public Subscription subscribe(Consumer<? super TypedMap<T>> listener) {
-        return switch (source) {
-            case Directory directory -> directory.subscribe(event -> listener.accept(this));
-            case SharedObject<?, ?> object -> object.subscribe(event -> listener.accept(this));
-            default -> throw new IllegalStateException("neither a map nor a directory: " + source);
-        };
+        return listen(event -> listener.accept(this));
+    }
+
+    /** {@inheritDoc} They are those of the map, the directory or the OR-map. */
+    @Override
+    public Subscription listen(Consumer<? super ChannelEvent> listener) {
+        return source.listen(listener);
     }
 
     /** Returns the value of a key. */

@@ -80,6 +80,26 @@ public final class TypedNode<T> {
         });
     }
 
+    /**
+     * Returns whether an edit of this client that the service has not acknowledged has inserted, moved or removed this node, or has
+     * changed anything inside it. All nodes inside a new node count as inserted. Structures behind handles do not count.
+     *
+     * <p>The listeners of {@code SharedDocument.subscribe} are called when such an edit is acknowledged or returned.
+     */
+    public boolean hasPendingEdits() {
+        return node.hasPendingEdits();
+    }
+
+    /**
+     * Returns whether such an edit has set or removed the child under a key of an object or a map, or has changed anything inside it.
+     *
+     * @throws IllegalArgumentException if the type has no such field
+     */
+    public boolean hasPendingEdits(String key) {
+        var _ = childType(key);
+        return node.hasPendingEdits(variant().key(key));
+    }
+
     /** Returns whether the value is an instance of a class. It is false for types that the program does not know. */
     public boolean is(Class<?> values) {
         TreeType<? extends T> variant = type.variant(node);

@@ -2,9 +2,13 @@ package dev.thalweg.schema;
 
 import dev.thalweg.dds.internal.ChannelDriver;
 import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.dds.tree.internal.UnnamedTypes;
+import dev.thalweg.platform.EventSource;
+import dev.thalweg.platform.Subscription;
+import java.util.function.Consumer;
 
 /**
  * A {@link SharedTree} whose root has a {@link TreeType}. The type need not match the whole stored schema: each node is
@@ -16,7 +20,7 @@ import dev.thalweg.dds.tree.internal.UnnamedTypes;
  *
  * @param <T> the value of the root
  */
-public final class TypedTree<T> {
+public final class TypedTree<T> implements EventSource<TreeEvent> {
     private final SharedTree tree;
     private final TreeType<T> type;
 
@@ -30,9 +34,14 @@ public final class TypedTree<T> {
         return new TypedTree<>(tree, type);
     }
 
-    /** Returns the tree, for transactions and events. */
+    /** Returns the tree, for transactions. */
     public SharedTree tree() {
         return tree;
+    }
+
+    @Override
+    public Subscription listen(Consumer<? super TreeEvent> listener) {
+        return tree.listen(listener);
     }
 
     /**

@@ -5,7 +5,9 @@ import dev.thalweg.dds.internal.ChannelOperation;
 import dev.thalweg.dds.internal.Kernel;
 import dev.thalweg.dds.internal.Listeners;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.EventSource;
 import dev.thalweg.platform.Subscription;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param <O> the operations
  * @param <E> the events
  */
-public abstract class SharedObject<O extends ChannelOperation, E extends ChannelEvent> extends AbstractChannel<O, E> {
+public abstract class SharedObject<O extends ChannelOperation, E extends ChannelEvent> extends AbstractChannel<O, E>
+        implements
+        EventSource<E> {
     private final String id;
     private final Kernel<O, E> kernel;
     private final Listeners<E> listeners = new Listeners<>();
@@ -43,6 +47,11 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
     /** Adds a listener for changes until the returned subscription is cancelled. */
     public final Subscription subscribe(Listener<? super E> listener) {
         return listeners.add(listener);
+    }
+
+    @Override
+    public final Subscription listen(Consumer<? super E> listener) {
+        return subscribe(listener::accept);
     }
 
     /** Returns the visible state in a canonical form. It is equal on all replicas when nothing is pending. */

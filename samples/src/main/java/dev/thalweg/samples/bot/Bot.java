@@ -6,7 +6,6 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.schema.DocumentType;
 import java.net.URI;
@@ -58,11 +57,11 @@ public final class Bot {
     }
 
     private void work() {
-        document.<Subscription>read(container -> container.subscribe(event -> {
-            if (event instanceof ContainerEvent.Sequenced && due.compareAndSet(false, true)) {
+        document.subscribe(container -> container, ContainerEvent.Sequenced.class, event -> {
+            if (due.compareAndSet(false, true)) {
                 var _ = clock.schedule(this::look, PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
             }
-        }));
+        });
         System.out.println("looking after " + document.id());
         look();
         document.closed().join();

@@ -2,9 +2,11 @@ package dev.thalweg.dds.directory;
 
 import dev.thalweg.dds.Listener;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.platform.EventSource;
 import dev.thalweg.platform.Subscription;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An instance represents one creation of a directory. If a subdirectory is deleted and created again, the new one is
  * another instance. A disposed directory does not accept edits.
  */
-public sealed interface Directory permits SharedDirectory, SubDirectory {
+public sealed interface Directory extends EventSource<DirectoryEvent> permits SharedDirectory, SubDirectory {
     /** Returns the absolute path, {@code /} for the root. */
     String path();
 
@@ -25,6 +27,11 @@ public sealed interface Directory permits SharedDirectory, SubDirectory {
      * {@link DirectoryEvent}.
      */
     Subscription subscribe(Listener<? super DirectoryEvent> listener);
+
+    @Override
+    default Subscription listen(Consumer<? super DirectoryEvent> listener) {
+        return subscribe(listener::accept);
+    }
 
     /** Returns the visible value of a key, or null if there is none. */
     @Nullable

@@ -75,6 +75,22 @@ public final class TreeNode {
         return tree.kernel.status(node);
     }
 
+    /**
+     * Returns whether an edit of this client that the service has not acknowledged has inserted, moved or removed this node, or has
+     * changed anything inside it. All nodes inside a new node count as inserted. It takes time in proportion to the node's depth.
+     *
+     * <p>The tree has no event for an acknowledgement. The listeners of {@code SharedDocument.subscribe} are called for it, and a
+     * container reports it as {@code ContainerEvent.Sequenced}.
+     */
+    public boolean hasPendingEdits() {
+        return tree.kernel.pendingNodes().has(node);
+    }
+
+    /** Returns whether such an edit has set or removed the child under a key of an object or a map, or has changed anything inside it. */
+    public boolean hasPendingEdits(String key) {
+        return tree.kernel.pendingNodes().has(node, key);
+    }
+
     /** Returns the parent, or null for the root and for the top of a removed subtree. */
     public @Nullable TreeNode parent() {
         return tree.wrapOrNull(current().parent());

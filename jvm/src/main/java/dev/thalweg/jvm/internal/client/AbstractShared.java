@@ -23,6 +23,7 @@ public abstract class AbstractShared<T> implements Shared<T> {
     private T value;
     private final Runnable onEnd;
     private final Listeners<T> listeners = new Listeners<>();
+    private final Followers<T> followers;
     private final Set<PendingAnswer<?>> pending = new LinkedHashSet<>();
     private final CompletableFuture<@Nullable Void> closed;
     private boolean notifying;
@@ -42,6 +43,7 @@ public abstract class AbstractShared<T> implements Shared<T> {
         this.name = name;
         this.value = value;
         this.onEnd = onEnd;
+        followers = new Followers<>(name);
         closed = platform.future();
     }
 
@@ -116,6 +118,12 @@ public abstract class AbstractShared<T> implements Shared<T> {
     }
 
     @Override
+    public final Subscription follow(Function<? super T, ? extends Subscription> start) {
+        Subscription subscription = run(() -> followers.add(value, start));
+        return () -> platform.execute(subscription::cancel);
+    }
+
+    @Override
     public final CompletableFuture<@Nullable Void> closed() {
         return closed.copy();
     }
@@ -164,6 +172,12 @@ public abstract class AbstractShared<T> implements Shared<T> {
     /** Replaces the value. Called on the client's thread. */
     final void replace(T next) {
         value = next;
+    }
+
+    /** Tells the application that the value of {@link #replace} is ready. */
+    final void announceReplacement() {
+        changed();
+        followers.renew(value);
     }
 
     public final ClientThread platform() {
@@ -296,6 +310,7 @@ public abstract class AbstractShared<T> implements Shared<T> {
         untold.set(silent ? null : loss);
         ended = true;
         release();
+        followers.cancelAll();
         Failure failure = reason != null ? reason : loss != null ? loss : wasClosed();
         for (PendingAnswer<?> answer : List.copyOf(pending)) {
             answer.failed(failure);

@@ -28,12 +28,14 @@ public final class Editor {
     Node reused;
     /** Whether the commit initializes the tree. */
     boolean initializes;
+    /** How often edits have thrown and were taken back. */
+    int failures;
     private final Forest forest;
     private final Contents contents;
     private final Duplicates duplicates;
-    private final Revision revision;
-    private final Log log = new Log();
-    private final Change draft = new Change();
+    final Revision revision;
+    final Log log = new Log();
+    final Change draft = new Change();
     /* The schemas before and after the draft, if the commit changes the schema. */
     private @Nullable StoredSchema before;
     private @Nullable StoredSchema after;
@@ -372,6 +374,7 @@ public final class Editor {
         } finally {
             depth--;
             if (!done) {
+                failures++;
                 back(logged, builds, cells, steps, required);
             }
         }

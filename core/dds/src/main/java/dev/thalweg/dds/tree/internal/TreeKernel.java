@@ -125,6 +125,9 @@ public final class TreeKernel
     final Reinsertions reinsertions;
     private final OwnEdits edits = new OwnEdits(this);
     private @Nullable Host host;
+    /* Null until the application asks. */
+    private @Nullable PendingNodes pendingNodes;
+    private @Nullable Runnable pendingListener;
     /* Whether the forest shows this client's view of the whole trunk. */
     private boolean settled;
     /* What learns the effects of the next commit of another client. */
@@ -255,6 +258,29 @@ public final class TreeKernel
     public TreeNode.Status status(Node node) {
         settle();
         return forest.status(node);
+    }
+
+    /** Returns what the pending commits have changed in this client's view. */
+    public PendingNodes pendingNodes() {
+        settle();
+        if (pendingNodes == null) {
+            pendingNodes = new PendingNodes(timeline, edits);
+        }
+        return pendingNodes;
+    }
+
+    /**
+     * Sets what is called when a commit is about to be acknowledged or withdrawn, if {@link #pendingNodes} has been called. It must
+     * not use the tree.
+     */
+    public void onPendingEnd(Runnable listener) {
+        pendingListener = listener;
+    }
+
+    private void pendingEnds() {
+        if (pendingNodes != null && pendingListener != null) {
+            pendingListener.run();
+        }
     }
 
     /** Returns a new UUID. */
@@ -424,6 +450,9 @@ public final class TreeKernel
         if (commit != null && commit.undoable != null) {
             commit.undoable.sequenced(context.sequenceNumber());
         }
+        if (own) {
+            pendingEnds();
+        }
         if (known) {
             Commit first = timeline.pending.peekFirst();
             PendingOperations.requireDue(first == null ? null : first.operation, operation);
@@ -443,6 +472,7 @@ public final class TreeKernel
 
     @Override
     public List<TreeEvent> rollback(ChannelOperation operation) {
+        pendingEnds();
         Commit last = timeline.pending.peekLast();
         PendingOperations.requireDue(last == null ? null : last.operation, operation);
         host().changing();
@@ -476,6 +506,7 @@ public final class TreeKernel
 
     @Override
     public Withdrawal<ChannelOperation, TreeEvent> withdrawal() {
+        pendingEnds();
         host().changing();
         settled = false;
         pending.early.clear();
@@ -494,6 +525,7 @@ public final class TreeKernel
 
     @Override
     public List<TreeEvent> dropOldest(ChannelOperation operation) {
+        pendingEnds();
         showTrunk();
         IndependentCommits.dropOldest(timeline);
         pending.lazy.renew();
