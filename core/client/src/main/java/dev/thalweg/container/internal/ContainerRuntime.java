@@ -407,6 +407,14 @@ public final class ContainerRuntime implements Container {
         tasks.afterMessage(withdrawals::discardAll);
     }
 
+    /** Closes the container with an error, also if a transaction has not ended. */
+    public void abort(Failure failure) {
+        if (!disposed()) {
+            submissions.abort();
+            connection.close(failure);
+        }
+    }
+
     @Override
     public void dispose() {
         Runnable close = () -> {
@@ -517,6 +525,11 @@ public final class ContainerRuntime implements Container {
                 state.offStack = outer;
             }
         });
+    }
+
+    /** Returns whether a transaction or a resubmission has not ended. */
+    public boolean inBatch() {
+        return submissions.inBatch();
     }
 
     @Override

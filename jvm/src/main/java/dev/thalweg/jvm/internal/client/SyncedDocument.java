@@ -124,7 +124,8 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
     }
 
     /* The document ends when the store has finished, so that it can be opened again at once. */
-    private void fail(Failure failure) {
+    @Override
+    void abort(Failure failure) {
         session.dispose(failure);
         whenStored(() -> {
             keepReadable(failure);
@@ -148,7 +149,7 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
 
         @Override
         public void ended(Failure failure) {
-            fail(failure);
+            abort(failure);
         }
 
         @Override
@@ -171,13 +172,13 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
         @Override
         public void failed(Failure failure) {
             if (!failure.retryable()) {
-                fail(failure);
+                abort(failure);
             } else if (opening != null && stored != null) {
                 SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
                         "{0} is opened without its service: {1}", name(), failure.message());
                 opened(null);
             } else if (opening != null && ++failures >= ContainerOptions.DEFAULT.loadAttempts()) {
-                fail(failure);
+                abort(failure);
             }
         }
     }
@@ -221,6 +222,7 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
             return edits.getAsBoolean();
         }
         int before = contents.replica().size();
+        checkAfterTurn();
         applying = true;
         try {
             contents.stopCapturing();

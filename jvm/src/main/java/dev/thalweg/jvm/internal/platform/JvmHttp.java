@@ -30,13 +30,13 @@ public final class JvmHttp implements BinaryHttp {
     private static final double STALL_MILLIS = 30_000;
 
     private final Supplier<HttpClient> client;
-    private final EventLoop loop;
+    private final Loop loop;
     private final double stallMillis;
     /* Each cancels a pending request. */
     private final Set<Runnable> pending = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    JvmHttp(Supplier<HttpClient> client, EventLoop loop) {
+    JvmHttp(Supplier<HttpClient> client, Loop loop) {
         this(client, loop, STALL_MILLIS);
     }
 
@@ -45,7 +45,7 @@ public final class JvmHttp implements BinaryHttp {
      *
      * @param stallMillis the maximum time without transferring a byte
      */
-    JvmHttp(Supplier<HttpClient> client, EventLoop loop, double stallMillis) {
+    JvmHttp(Supplier<HttpClient> client, Loop loop, double stallMillis) {
         this.client = client;
         this.loop = loop;
         this.stallMillis = stallMillis;

@@ -25,7 +25,7 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
     private static final int MAX_MESSAGE = 64 * 1024 * 1024;
     private static final double CLOSE_MILLIS = 3_000;
 
-    private final EventLoop loop;
+    private final Loop loop;
     private final Listener listener;
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     /* Texts and byte arrays. */
@@ -39,7 +39,7 @@ final class JvmSocket implements TextSocket, WebSocket.Listener {
     private ByteArrayOutputStream partialBytes = new ByteArrayOutputStream();
     private boolean over;
 
-    JvmSocket(EventLoop loop, Listener listener) {
+    JvmSocket(Loop loop, Listener listener) {
         this.loop = loop;
         this.listener = listener;
     }

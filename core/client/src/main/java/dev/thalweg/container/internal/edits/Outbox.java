@@ -30,6 +30,8 @@ public final class Outbox {
     private int depth;
     private int transactions;
     private boolean inTransaction;
+    /* The number of operations that were collected when the outermost transaction began. */
+    private int beforeTransaction;
     /* Whether the turn contains the transaction of a listener. */
     private boolean joined;
     /** Whether the edits of a transaction are running, and not its rollback. */
@@ -131,6 +133,7 @@ public final class Outbox {
         if (outermost) {
             transactions++;
             inTransaction = true;
+            beforeTransaction = start;
         }
         depth++;
         boolean done = false;
@@ -161,6 +164,15 @@ public final class Outbox {
             } else if (depth == 0 && !turn.isEmpty()) {
                 submissions.send(take(0), null, true);
             }
+        }
+    }
+
+    /** Drops the operations of a transaction that will not end. They stay applied, so the container must be closed. */
+    void abandonTransaction() {
+        if (depth > 0) {
+            held = null;
+            depth = 0;
+            var _ = take(Math.min(beforeTransaction, turn.size()));
         }
     }
 

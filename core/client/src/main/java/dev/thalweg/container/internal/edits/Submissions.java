@@ -269,6 +269,18 @@ public final class Submissions implements BatchOrder {
         return outbox.taken;
     }
 
+    /** Hands the complete edits to the store before an abnormal end. */
+    public void abort() {
+        outbox.abandonTransaction();
+        outbox.flush();
+        burst.end();
+    }
+
+    /** Returns whether a transaction is running or a batch is being resubmitted. */
+    public boolean inBatch() {
+        return outbox.inBatch();
+    }
+
     /** Returns the number of the current transaction, or 0. */
     public int transaction() {
         return outbox.transaction();
