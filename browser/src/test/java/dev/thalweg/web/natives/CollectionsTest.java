@@ -10,7 +10,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.SequencedMap;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -54,6 +56,46 @@ class CollectionsTest {
             assertThat(map).hasSameSizeAs(expected).isEqualTo(expected);
         }
         assertThat(new dev.thalweg.web.internal.natives.util.HashMap<>(map)).isEqualTo(expected);
+    }
+
+    @RepeatedTest(20)
+    void orderedMapsMatchTheJdk(RepetitionInfo seed) {
+        SplittableRandom random = new SplittableRandom(seed.getCurrentRepetition());
+        boolean byAccess = random.nextBoolean();
+        SequencedMap<Key, Integer> expected = new java.util.LinkedHashMap<>(4, 1, byAccess) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<Key, Integer> eldest) {
+                return size() > 8;
+            }
+        };
+        SequencedMap<Key, Integer> map = new dev.thalweg.web.internal.natives.util.LinkedHashMap<>(4, 1, byAccess) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<Key, Integer> eldest) {
+                return size() > 8;
+            }
+        };
+        for (int i = 0; i < STEPS; i++) {
+            Key key = new Key(random.nextInt(14));
+            int value = random.nextInt(5);
+            List<Function<SequencedMap<Key, Integer>, ?>> steps = List.of(each -> each.put(key, value),
+                    each -> each.putFirst(key, value), each -> each.putLast(key, value), each -> each.get(key),
+                    each -> each.merge(key, value, Integer::sum), each -> each.computeIfAbsent(key, _ -> value),
+                    SequencedMap::pollLastEntry, SequencedMap::firstEntry,
+                    each -> List.copyOf(each.sequencedValues().reversed()),
+                    each -> List.copyOf(each.sequencedKeySet().reversed()));
+            var step = steps.get(random.nextInt(steps.size()));
+            boolean reversed = random.nextInt(4) == 0;
+            assertThat((Object) step.apply(reversed ? map.reversed() : map))
+                    .isEqualTo(step.apply(reversed ? expected.reversed() : expected));
+            assertThat(List.copyOf(map.entrySet())).isEqualTo(List.copyOf(expected.entrySet()));
+        }
+    }
+
+    @Test
+    void theValuesOfAMapAreNoSet() {
+        Map<String, Integer> map = new dev.thalweg.web.internal.natives.util.HashMap<>(Map.of("a", 1, "b", 1, "c", 2));
+        assertThat(map.values().removeAll(List.of(1))).isTrue();
+        assertThat(map).isEqualTo(Map.of("c", 2));
     }
 
     private static boolean removeSome(Collection<Integer> values) {

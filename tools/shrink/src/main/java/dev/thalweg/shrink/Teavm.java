@@ -44,7 +44,7 @@ final class Teavm {
         build.setLog(new EmptyTeaVMToolLog());
         build.setClassPathEntries(classPath);
         build.setMainClass(program.mainClass());
-        List<String> transformers = new ArrayList<>(List.of(Omissions.class.getName(), Lookups.class.getName()));
+        List<String> transformers = new ArrayList<>(List.of(Omissions.class.getName()));
         // Programs that check TeaVM compare what they print with the JVM.
         if (program.published() || program.group().contains("demo") || program.group().contains("size")) {
             transformers.add(RecordTexts.class.getName());

@@ -3,7 +3,8 @@
  * dev.thalweg.json.JsonNumbers}, and {@code util.ArrayList} replaces {@code java.util.ArrayList}. TeaVM calls this a
  * substitution policy.
  *
- * <p>A substitute must behave exactly like the original. The conformance scenario {@code spelling}, {@code
+ * <p>A substitute must behave like the original, also for applications, except that the collections have no {@code clone} and
+ * throw no {@code ConcurrentModificationException}. The conformance scenario {@code spelling}, {@code
  * CollectionsTest} and {@code CRC32Test} compare them.
  *
  * <p>In JavaScript, the browser's own functions format numbers and strings, and do percent-encoding and Base64. That

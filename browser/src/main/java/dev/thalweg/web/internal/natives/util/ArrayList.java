@@ -42,6 +42,11 @@ public class ArrayList<E> extends AbstractList<E> implements RandomAccess {
         }
     }
 
+    /** Shrinks the array to the size. */
+    public void trimToSize() {
+        items = Arrays.copyOf(items, size);
+    }
+
     @Override
     public int size() {
         return size;

@@ -1,5 +1,6 @@
 package dev.thalweg.web.internal.natives.util;
 
+import java.util.AbstractCollection;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Collection;
@@ -51,6 +52,11 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
     /** Creates a copy. */
     public HashMap(Map<? extends K, ? extends V> map) {
         putAll(map);
+    }
+
+    /** Creates an empty map and ignores the size. */
+    public static <K, V> HashMap<K, V> newHashMap(int size) {
+        return new HashMap<>();
     }
 
     @SuppressWarnings("unchecked") // an array has no parameters
@@ -114,11 +120,29 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
         }
         entry = new Entry<>(key, value, code);
         link(entry);
-        entry.after = ends;
-        entry.before = ends.before;
-        ends.before.after = entry;
-        ends.before = entry;
+        insert(entry, ends.before);
         return null;
+    }
+
+    private static <K, V> void insert(Entry<K, V> entry, Entry<K, V> previous) {
+        entry.before = previous;
+        entry.after = previous.after;
+        previous.after.before = entry;
+        previous.after = entry;
+    }
+
+    final Map.Entry<K, V> eldest() {
+        return ends.after;
+    }
+
+    /** Moves the entry of a key, if there is one, to an end of the order. */
+    final void move(@Nullable Object key, boolean toFront) {
+        Entry<K, V> entry = find(key);
+        if (entry != null) {
+            entry.before.after = entry.after;
+            entry.after.before = entry.before;
+            insert(entry, toFront ? ends : ends.before);
+        }
     }
 
     @Override
@@ -153,7 +177,7 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
 
     @Override
     public Set<K> keySet() {
-        return new View<>(entry -> entry.getKey()) {
+        return new View<>(Map.Entry::getKey) {
             @Override
             public boolean contains(@Nullable Object key) {
                 return containsKey(key);
@@ -170,7 +194,17 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
 
     @Override
     public Collection<V> values() {
-        return new View<>(entry -> entry.getValue());
+        return new AbstractCollection<>() {
+            @Override
+            public int size() {
+                return size;
+            }
+
+            @Override
+            public Iterator<V> iterator() {
+                return iterate(Map.Entry::getValue, false);
+            }
+        };
     }
 
     @Override
@@ -179,11 +213,10 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
     }
 
     /** Maps an entry to the element of a view. */
-    private interface Part<K, V, T> {
-        T of(Entry<K, V> entry);
+    interface Part<K, V, T> {
+        T of(Map.Entry<K, V> entry);
     }
 
-    /* Also used for values(): a set is a collection, and a second class would cost space. */
     private class View<T> extends AbstractSet<T> {
         private final Part<K, V, T> part;
 
@@ -198,28 +231,32 @@ public class HashMap<K, V> extends AbstractMap<K, V> {
 
         @Override
         public Iterator<T> iterator() {
-            return new Iterator<>() {
-                private Entry<K, V> at = ends;
-
-                @Override
-                public boolean hasNext() {
-                    return at.after != ends;
-                }
-
-                @Override
-                public T next() {
-                    if (!hasNext()) {
-                        throw new NoSuchElementException();
-                    }
-                    at = at.after;
-                    return part.of(at);
-                }
-
-                @Override
-                public void remove() {
-                    HashMap.this.remove(at.getKey());
-                }
-            };
+            return iterate(part, false);
         }
+    }
+
+    final <T> Iterator<T> iterate(Part<K, V, T> part, boolean backwards) {
+        return new Iterator<>() {
+            private Entry<K, V> at = ends;
+
+            @Override
+            public boolean hasNext() {
+                return (backwards ? at.before : at.after) != ends;
+            }
+
+            @Override
+            public T next() {
+                if (!hasNext()) {
+                    throw new NoSuchElementException();
+                }
+                at = backwards ? at.before : at.after;
+                return part.of(at);
+            }
+
+            @Override
+            public void remove() {
+                HashMap.this.remove(at.getKey());
+            }
+        };
     }
 }

@@ -1,4 +1,4 @@
-package dev.thalweg.shrink;
+package dev.thalweg.web.internal.compiler;
 
 import org.teavm.extension.spi.substitution.SubstitutionPolicy;
 import org.teavm.extension.spi.substitution.SubstitutionSink;

@@ -1,4 +1,4 @@
-package dev.thalweg.shrink;
+package dev.thalweg.web.internal.compiler;
 
 import java.util.Map;
 import java.util.Set;
@@ -10,16 +10,23 @@ import org.teavm.model.FieldHolder;
 import org.teavm.model.MethodHolder;
 import org.teavm.model.ValueType;
 import org.teavm.model.emit.ProgramEmitter;
+import org.teavm.vm.spi.TeaVMHost;
+import org.teavm.vm.spi.TeaVMPlugin;
 
 /**
  * Makes TeaVM's views of maps and sets ask the collection behind them for a key. They inherit methods that compare it
- * with all entries.
+ * with all entries. TeaVM loads this class as a service.
  */
-public final class Lookups implements ClassHolderTransformer {
+public final class Lookups implements TeaVMPlugin, ClassHolderTransformer {
     private static final ValueType OBJECT = ValueType.object("java.lang.Object");
 
     /** Called by TeaVM. */
     public Lookups() {}
+
+    @Override
+    public void install(TeaVMHost host) {
+        host.add(this);
+    }
 
     @Override
     public void transformClass(ClassHolder type, ClassHolderTransformerContext context) {
