@@ -71,6 +71,11 @@
       </dependency>
       <dependency>
         <groupId>dev.thalweg</groupId>
+        <artifactId>thalweg-teavm</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.thalweg</groupId>
         <artifactId>thalweg-web</artifactId>
         <version>${project.version}</version>
       </dependency>

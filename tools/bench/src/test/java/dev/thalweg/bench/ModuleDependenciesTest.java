@@ -40,6 +40,7 @@ class ModuleDependenciesTest {
             Map.entry("core/replication", Set.of("core/base", "core/crdt")),
             Map.entry("core/localfirst", Set.of("core/base", "core/protocol", "core/replication")),
             Map.entry("browser", CORE),
+            Map.entry("browser/teavm", and("browser", "jvm")),
             Map.entry("web", and("browser")),
             Map.entry("jvm", CORE),
             Map.entry("jvm/journals", Set.of("core/replication", "jvm")),

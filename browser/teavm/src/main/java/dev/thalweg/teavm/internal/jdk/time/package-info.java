@@ -1,0 +1,5 @@
+/** Types of {@code java.time} that TeaVM lacks. */
+@NullMarked
+package dev.thalweg.teavm.internal.jdk.time;
+
+import org.jspecify.annotations.NullMarked;

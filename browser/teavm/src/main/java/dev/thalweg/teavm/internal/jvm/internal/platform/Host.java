@@ -1,0 +1,58 @@
+package dev.thalweg.teavm.internal.jvm.internal.platform;
+
+import dev.thalweg.dds.ChannelType;
+import dev.thalweg.jvm.internal.platform.ClientThread;
+import dev.thalweg.jvm.internal.platform.Loop;
+import dev.thalweg.jvm.internal.platform.Network;
+import dev.thalweg.jvm.internal.platform.Stores;
+import dev.thalweg.platform.Ids;
+import dev.thalweg.teavm.internal.page.ConsoleLog;
+import dev.thalweg.teavm.internal.page.JdkMethods;
+import dev.thalweg.teavm.internal.page.NamedTypes;
+import dev.thalweg.teavm.internal.page.PageLoop;
+import dev.thalweg.teavm.internal.page.PageNetwork;
+import dev.thalweg.teavm.internal.page.PageStores;
+import dev.thalweg.web.platform.BrowserIds;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a client needs from a page. The class that this replaces describes the methods. */
+public final class Host {
+    private Host() {}
+
+    public static Loop loop(String name) {
+        return new PageLoop();
+    }
+
+    public static Network network(Loop loop) {
+        return new PageNetwork(loop);
+    }
+
+    public static Ids ids() {
+        return new BrowserIds();
+    }
+
+    public static Stores stores(ClientThread thread) {
+        return new PageStores();
+    }
+
+    public static System.Logger log(String name) {
+        return new ConsoleLog(name);
+    }
+
+    public static long cacheBytes() {
+        return 0;
+    }
+
+    public static boolean isPlain(@Nullable Object value) {
+        return false;
+    }
+
+    public static boolean isLatinGreekOrCyrillic(int codePoint) {
+        return JdkMethods.matches("[\\p{sc=Latin}\\p{sc=Greek}\\p{sc=Cyrillic}]", codePoint);
+    }
+
+    public static List<ChannelType<?>> types() {
+        return NamedTypes.all();
+    }
+}
