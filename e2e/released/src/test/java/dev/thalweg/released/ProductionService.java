@@ -37,14 +37,16 @@ final class ProductionService implements AutoCloseable {
         assertThat(address).as(Files.readString(folder.resolve("service.log"))).isNotEmpty();
     }
 
-    /** Runs a command such as {@code import}, and expects it to succeed. */
-    static void run(Path folder, String... arguments) throws IOException, InterruptedException {
-        ProcessBuilder command = command(folder, arguments).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    /** Runs a command such as {@code import}, expects it to succeed, and returns its output. */
+    static String run(Path folder, String... arguments) throws IOException, InterruptedException {
+        Path output = folder.resolve("command.out");
+        ProcessBuilder command = command(folder, arguments).redirectOutput(output.toFile());
         command.environment().put("THALWEG_DATABASE_USER", "postgres");
         Process process = command.start();
         try {
             assertThat(process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
             assertThat(process.exitValue()).as(Files.readString(folder.resolve("service.log"))).isZero();
+            return Files.readString(output);
         } finally {
             process.destroyForcibly();
         }

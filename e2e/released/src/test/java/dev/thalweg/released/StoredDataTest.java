@@ -99,6 +99,7 @@ class StoredDataTest {
             case "counter-offers" -> StoredOffers.ofEditor(file);
             case "restart" -> StoredRestart.read(file, entry, directory);
             case "bucket" -> StoredBucket.read(release, entry, directory, server);
+            case "standby" -> StoredStandby.read(file, entry, server);
             case "threads" -> StoredThreads.read(Release.copy(file, directory), entry);
             case "entity kind", "single entity", "store" -> StoredNodes.read(Release.copy(file, directory), entry);
             default -> {

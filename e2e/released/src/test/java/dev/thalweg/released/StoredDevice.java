@@ -72,6 +72,13 @@ final class StoredDevice {
                 Node.run("e2e/released/owners.mjs", MODULES.toString(), store.toString(), address).getLast());
     }
 
+    /** Sends the edits of a store in Node.js and repeats its returned work. Returns the items of that work. */
+    static JsonValue repeatInNode(Path store, String address, String id) throws Exception {
+        Assumptions.assumeTrue(Files.exists(MODULES.resolve("thalweg-full.js")), "the modules were not compiled");
+        return JsonValue.parse(
+                Node.run("e2e/released/items.mjs", MODULES.toString(), store.toString(), address, id).getLast());
+    }
+
     private static JsonObject documents(@Nullable Path store, String device, String address, boolean online)
             throws Exception {
         // Without a token, nothing is sent to the address that the store has recorded.

@@ -20,10 +20,12 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -50,11 +52,13 @@ class StoredProductionTest {
             "account_invitation", List.of("expires"), "account_webhook", List.of("former_expires", "failing"),
             "account_webhook_delivery", List.of("created", "finished"), "account_secret", List.of("expires"),
             "account_document_invitation", List.of("expires"), "feed", List.of("mark"), "feed_entry",
-            List.of("mark", "since", "handled"));
+            List.of("mark", "since", "handled"), "account_webhook_repetition", List.of("requested"));
 
     private record Delivery(Headers headers, String body) {}
 
     private final Map<String, CompletableFuture<Delivery>> deliveries = new ConcurrentHashMap<>();
+    /** The events whose deliveries fail. */
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
     private final List<AutoCloseable> started = new ArrayList<>();
     /** Receives webhooks, and responds to all other requests like a service that is unavailable. */
     private String receiver;
@@ -69,7 +73,7 @@ class StoredProductionTest {
             Headers headers = exchange.getRequestHeaders();
             String id = headers.getFirst("webhook-id");
             String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(id == null ? 503 : 204, -1);
+            exchange.sendResponseHeaders(id == null || refused.contains(id) ? 503 : 204, -1);
             exchange.close();
             if (id != null) {
                 delivery(id).complete(new Delivery(headers, body));
@@ -134,6 +138,13 @@ class StoredProductionTest {
                         release.folder().resolve(entry.string("import")).toString(), "--as",
                         entry.string("tenant") + "/" + entry.string("id"));
             }
+            if (entry.has("refuse")) {
+                refused.add(entry.string("refuse"));
+            }
+        }
+        if (stored.has("console")) {
+            // The start of the service replaces the stored address.
+            assertThat(ProductionService.run(folder, "console-link", place)).startsWith(stored.string("console"));
         }
         String option = sqlite ? "--data" : "--database";
         if (stored.has("issuer")) {
@@ -207,6 +218,10 @@ class StoredProductionTest {
             case "migration" -> StoredLease.migrate(service.address(), entry);
             case "yard" -> StoredYard.read(service.address(), entry);
             case "yard on a device" -> StoredYard.send(store(release, entry), service.address(), entry);
+            case "board" -> StoredBoard.read(service.address(), entry);
+            case "revert" -> StoredBoard.previewRevert(service.address(), entry);
+            case "board on a device" -> StoredBoard.send(store(release, entry), service.address(), entry);
+            case "repeated delivery" -> failedAgain(service, entry);
             case "review events" -> StoredYard.comments(service.address(), entry);
             case "owners" -> StoredDevice.owners(store(release, entry), service.address());
             case "audit" -> StoredAudit.closeConnection(service, entry);
@@ -250,6 +265,28 @@ class StoredProductionTest {
         assertThat(Stream.of(delivery.headers().getFirst("webhook-signature").split(" ")))
                 .containsExactlyInAnyOrderElementsOf(signatures);
         return JsonValue.parse(delivery.body());
+    }
+
+    /**
+     * Waits until a delivery that was sent again has failed once more. Returns the statuses of its attempts up to that one,
+     * and whether the delays have begun anew.
+     */
+    private static JsonValue failedAgain(ProductionService service, JsonObject entry) throws Exception {
+        int expected = entry.object("is").array("attempts").size();
+        long start = System.nanoTime();
+        while (true) {
+            JsonObject delivery = objects(service.request(entry).object("body").array("deliveries")).getFirst();
+            List<JsonObject> history = objects(delivery.array("history"));
+            if (history.size() >= expected || System.nanoTime() - start > TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)) {
+                double delayMillis = delivery.number("nextAttempt") - history.getLast().number("started");
+                return JsonObject.builder()
+                        .put("attempts", JsonArray.ofStrings(history.stream().limit(expected)
+                                .map(attempt -> attempt.get("number") + ": " + attempt.get("status")).toList()))
+                        // Counted from the first attempt, it would be at least two hours.
+                        .put("shortDelay", delayMillis < Duration.ofHours(1).toMillis()).build();
+            }
+            Thread.sleep(50);
+        }
     }
 
     private CompletableFuture<Delivery> delivery(String event) {
