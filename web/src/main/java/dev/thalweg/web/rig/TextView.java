@@ -12,13 +12,12 @@ import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.CollaborativeText.Affinity;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.web.dom.El;
+import dev.thalweg.web.dom.TextBinding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.teavm.jso.JSBody;
-import org.teavm.jso.JSObject;
 
 /**
  * The editor of a client's string. A text area cannot colour its characters, so it is transparent and lies over a copy
@@ -38,10 +37,9 @@ final class TextView {
     private final El element;
     private final List<Subscription> subscriptions = new ArrayList<>();
     private final Map<String, Caret> carets = new LinkedHashMap<>();
-    /* The ends of the selection. */
-    private JsonValue start;
-    private JsonValue end;
-    private Subscription composing = () -> {};
+    private final TextBinding binding;
+    /* The cursor that other clients see. */
+    private JsonValue cursor;
     private String drawn = "";
 
     /** The cursor of another client. The latest one may arrive before the text to which it refers. */
@@ -59,15 +57,15 @@ final class TextView {
         this.name = name;
         this.string = string;
         text = string.collaborative();
-        start = text.cursor(text.length(), Affinity.BEFORE);
-        end = start;
-        input.attr("aria-label", "Notice of client " + name).attr("maxlength", MAX_LENGTH).attr("spellcheck", "false")
-                .value(contents()).on("input", this::typed).on("focus", this::restoreSelection)
-                .on("compositionstart", () -> composing = text.holdRemote())
-                .on("compositionend", () -> composing.cancel());
-        for (String event : List.of("selectionchange", "select", "keyup", "click")) {
+        cursor = text.cursor(text.length(), Affinity.BEFORE);
+        binding = TextBinding.bind(input.node(), text)
+                .onFailure(failure -> model.showMessage(name + " cannot edit the notice: " + failure.getMessage()));
+        input.attr("aria-label", "Notice of client " + name).attr("maxlength", MAX_LENGTH).attr("spellcheck", "false");
+        for (String event : List.of("input", "selectionchange", "select", "keyup", "click")) {
             input.on(event, this::selected);
         }
+        // Without waiting for the next frame, because the text area shows no characters.
+        input.on("input", this::show);
         element = El.of("div", "text-editor", copy, input);
         subscriptions.add(text.subscribe(this::changed));
         subscriptions.add(container.subscribe(this::heard));
@@ -84,84 +82,41 @@ final class TextView {
 
     void close() {
         subscriptions.forEach(Subscription::cancel);
-        composing.cancel();
+        binding.cancel();
         element.remove();
     }
 
-    /* A text area would turn a carriage return and the following line feed into one character. */
+    /* A carriage return has no width in the text area either. */
     private String contents() {
         StringBuilder all = new StringBuilder();
         text.contents().forEach(edit -> all.append(((TextEdit.Insert) edit).text()));
-        return all.toString().replace('\r', ' ');
-    }
-
-    /* What was typed ends at the caret, which decides between equal neighbours. */
-    private void typed() {
-        String before = contents();
-        String after = input.value();
-        int kept = Math.min(before.length(), after.length());
-        int limit = Math.min(kept, after.length() - selectionEnd(input.node()));
-        int suffix = 0;
-        while (suffix < limit
-                && before.charAt(before.length() - 1 - suffix) == after.charAt(after.length() - 1 - suffix)) {
-            suffix++;
-        }
-        suffix -= suffix > 0 && Character.isLowSurrogate(after.charAt(after.length() - suffix)) ? 1 : 0;
-        int prefix = 0;
-        while (prefix < kept - suffix && before.charAt(prefix) == after.charAt(prefix)) {
-            prefix++;
-        }
-        prefix -= prefix > 0 && Character.isHighSurrogate(after.charAt(prefix - 1)) ? 1 : 0;
-        try {
-            text.apply(List.of(new TextEdit.Retain(prefix),
-                    new TextEdit.Insert(after.substring(prefix, after.length() - suffix)),
-                    new TextEdit.Delete(before.length() - suffix - prefix)), this);
-        } catch (IllegalArgumentException | IllegalStateException e) {
-            input.value(before);
-            model.showMessage(name + " cannot edit the notice: " + e.getMessage());
-        }
-        selected();
-        // Without waiting for the next frame, because the text area shows no characters.
-        show();
+        return all.toString().replace('\r', '\u200B');
     }
 
     private void selected() {
         if (input.hasFocus()) {
-            moveTo(selectionStart(input.node()), selectionEnd(input.node()));
+            moveTo(binding.caret());
         }
     }
 
-    private void moveTo(int from, int to) {
-        if (to <= text.length() && (position(start) != from || position(end) != to)) {
-            start = text.cursor(from, Affinity.BEFORE);
-            end = from == to ? start : text.cursor(to, Affinity.BEFORE);
+    private void moveTo(int position) {
+        if (position <= text.length() && position(cursor) != position) {
+            cursor = text.cursor(position, Affinity.BEFORE);
             send(false);
         }
     }
 
     private void changed(CollaborativeText.Changed event) {
-        if (event.origin() == this) {
-            return;
-        }
-        input.value(contents());
-        if (event.local()) {
+        if (event.local() && event.origin() == null) {
             // A button has edited the text.
             int position = 0;
             for (TextEdit edit : event.edits()) {
                 position += edit instanceof TextEdit.Retain retain ? retain.length()
                         : edit instanceof TextEdit.Insert insert ? insert.text().length() : 0;
             }
-            moveTo(position, position);
-        }
-        if (input.hasFocus()) {
-            restoreSelection();
+            moveTo(position);
         }
         carets.values().forEach(this::resolve);
-    }
-
-    /* Setting the value of a text area moves its caret to the end. */
-    private void restoreSelection() {
-        select(input.node(), position(start), position(end));
     }
 
     /** @param asks whether the others should answer with their cursors */
@@ -169,7 +124,7 @@ final class TextView {
         if (container.connectionState() == ConnectionState.CONNECTED) {
             // A new cursor, because others can resolve only a recent one.
             container.signal(SIGNAL, JsonObject.builder().put("name", name).put("asks", asks)
-                    .put("cursor", text.cursor(position(end), Affinity.BEFORE)).build());
+                    .put("cursor", text.cursor(position(cursor), Affinity.BEFORE)).build());
         }
     }
 
@@ -203,8 +158,8 @@ final class TextView {
         }
     }
 
-    private int position(JsonValue cursor) {
-        return text.position(cursor).orElse(text.length());
+    private int position(JsonValue of) {
+        return text.position(of).orElse(text.length());
     }
 
     /** Updates the copy. */
@@ -236,13 +191,4 @@ final class TextView {
             copy.only(parts);
         }
     }
-
-    @JSBody(params = "input", script = "return input.selectionStart;")
-    private static native int selectionStart(JSObject input);
-
-    @JSBody(params = "input", script = "return input.selectionEnd;")
-    private static native int selectionEnd(JSObject input);
-
-    @JSBody(params = {"input", "start", "end"}, script = "input.setSelectionRange(start, end);")
-    private static native void select(JSObject input, int start, int end);
 }

@@ -71,7 +71,7 @@ public final class Delta {
     }
 
     /** Returns one change with the effect of several consecutive ones, of which there must be at least one. */
-    static List<TextEdit> compose(List<List<TextEdit>> changes) {
+    public static List<TextEdit> compose(List<List<TextEdit>> changes) {
         // In halves, so that the time is not quadratic in their number.
         int half = changes.size() / 2;
         return half == 0 ? changes.get(0)
