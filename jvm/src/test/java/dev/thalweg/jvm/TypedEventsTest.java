@@ -94,6 +94,22 @@ class TypedEventsTest {
                 new ListChange.Insert(0, JsonValue.of("tea")), "orders");
     }
 
+    /* The binding of a text area edits on the client's thread, but outside of `edit`. */
+    @Test
+    void whatAnEditorWritesToALocalFirstTextIsSentAndReported() throws Exception {
+        var hers = get(ada.openText("text"));
+        var other = get(bob.openText("text"));
+        get(service.settled());
+        hers.subscribe(text -> heard.add(text.text()));
+        hers.follow(text -> {
+            text.collaborative().apply(List.of(new TextEdit.Insert("typed")));
+            return () -> {};
+        });
+        get(service.settled());
+        assertThat(other.<String>read(RichText::text)).isEqualTo("typed");
+        assertThat(heard).containsExactly("typed");
+    }
+
     @Test
     void theListenerMovesToADocumentThatIsLoadedAgainUntilItIsCancelled(@TempDir Path folder) throws Exception {
         var hers = get(ada.openExisting("shop", TYPE, folder));

@@ -111,6 +111,7 @@ public interface LocalContents<T, C> {
             undo = new TextUndoManager(value());
             value().checkEdits(check(requireThread, allowsEdits));
             TextHost.of(value()).readOnly = () -> !allowsEdits.getAsBoolean();
+            TextHost.of(value()).edited = edited;
         }
 
         @Override
