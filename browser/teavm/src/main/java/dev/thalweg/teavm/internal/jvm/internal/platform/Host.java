@@ -5,6 +5,7 @@ import dev.thalweg.jvm.internal.platform.ClientThread;
 import dev.thalweg.jvm.internal.platform.Loop;
 import dev.thalweg.jvm.internal.platform.Network;
 import dev.thalweg.jvm.internal.platform.Stores;
+import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.teavm.internal.page.ConsoleLog;
 import dev.thalweg.teavm.internal.page.JdkMethods;
@@ -13,6 +14,7 @@ import dev.thalweg.teavm.internal.page.PageLoop;
 import dev.thalweg.teavm.internal.page.PageNetwork;
 import dev.thalweg.teavm.internal.page.PageStores;
 import dev.thalweg.web.platform.BrowserIds;
+import dev.thalweg.web.platform.internal.BrowserHttp;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,10 @@ public final class Host {
 
     public static Network network(Loop loop) {
         return new PageNetwork(loop);
+    }
+
+    public static Http http() {
+        return new BrowserHttp();
     }
 
     public static Ids ids() {
