@@ -3,6 +3,7 @@ package dev.thalweg.container.internal;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.edits.Channel;
 import dev.thalweg.container.internal.edits.Outbox;
 import dev.thalweg.container.internal.edits.PendingBatch;
 import dev.thalweg.container.internal.edits.PendingOp;
@@ -39,6 +40,7 @@ public final class Replay {
     private final ContainerSchema schema;
     private final StoredCopy copy;
     private StoredBatches current;
+    private @Nullable Channel unknown;
 
     /**
      * Applies the messages and batches of a copy. If its batches no longer describe the container afterwards, they are
@@ -57,6 +59,7 @@ public final class Replay {
         for (StoredBatch batch : copy.batches) {
             rebuilt |= advance(batch.at);
             current.restore(batch);
+            unknown = unknown == null ? current.unknown : unknown;
         }
         if (!copy.rejected.isEmpty()) {
             current.container.withdrawals.repeat(copy.rejected);
@@ -76,7 +79,22 @@ public final class Replay {
         return current;
     }
 
-    /** Returns whether an operation could not be applied, for example because this program lacks its data structure. */
+    /**
+     * Closes the container if only a program with more data structures can send the batches. The copy must then be left as it
+     * is stored, because this program would return their edits.
+     *
+     * @return why it has closed the container, or null
+     */
+    public @Nullable String closeIfUnknown() {
+        if (unknown == null) {
+            return null;
+        }
+        current.container.dispose();
+        return "unsent edits of a channel of type " + unknown.attributes().type() + ", which this program lacks"
+                + unknown.whyUnreadable();
+    }
+
+    /** Returns whether an operation could not be applied. */
     public boolean withholds() {
         return !current.withheldPaths.isEmpty();
     }
@@ -84,9 +102,15 @@ public final class Replay {
     /**
      * Adds the pending edits of another client, whose copy ends with the same message. Its batches are rebased as if
      * the service had sequenced those of this copy, and keep their ids.
+     *
+     * @return like {@link #closeIfUnknown} for the other copy. Unless that is null, nothing was added
      */
-    public void merge(StoredCopy other) throws ProtocolException {
+    public @Nullable String merge(StoredCopy other) throws ProtocolException {
         Replay theirs = new Replay(services, documentId, schema, other);
+        String refusal = theirs.closeIfUnknown();
+        if (refusal != null) {
+            return refusal;
+        }
         int end = copy.end();
         rebase();
         theirs.receive(current.container);
@@ -102,6 +126,7 @@ public final class Replay {
             }
         });
         copy.addUnsent(other.unsent);
+        return null;
     }
 
     /** Returns a closed container with the state of a replay. Without one, the current container is all there is. */

@@ -222,7 +222,10 @@ final class StoredOpening {
                 slot.release();
             } else if (replay == null) {
                 replay = replay(copy);
-                if (replay != null) {
+                if (replay != null && replay.closeIfUnknown() != null) {
+                    replay = null;
+                    slot.release();
+                } else if (replay != null) {
                     taken.add(slot);
                 }
             } else if (merge(replay, taken.get(0).copy, copy)) {
@@ -335,7 +338,9 @@ final class StoredOpening {
         StoredCopy before = other.atLastEdit();
         List<@Nullable String> leftOut = other.leftOut();
         try {
-            replay.merge(other);
+            if (replay.merge(other) != null) {
+                return false;
+            }
             other.kept.forEach(copy::keep);
             copy.addReturnedOf(other);
             if (other.leavesOutMoreThan(leftOut)) {

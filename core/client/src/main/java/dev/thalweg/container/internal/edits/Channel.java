@@ -75,6 +75,8 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
     private @Nullable ArrayDeque<Prepared> prepared;
     private @Nullable ProtocolException quarantine;
     private boolean withStore;
+    /* The operations of a batch have one sequence number, so `changedAt` misses those that follow the creation. */
+    private boolean operated;
     private int attachedAt;
     private int changedAt;
     private int remoteAt;
@@ -207,6 +209,16 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
         return attachedAt;
     }
 
+    /** Returns whether it has changed since it was loaded or added to the document. */
+    public boolean hasChanged() {
+        return operated || changedAt > Math.max(attachedAt, 0);
+    }
+
+    /** Returns whether this program lacks its data structure. */
+    public boolean isUnknown() {
+        return object == null && deferred == null && quarantine == null;
+    }
+
     /** Returns the sequence number of the last operation of another client, or of the state that was loaded. */
     public int remoteAt() {
         return remoteAt;
@@ -237,6 +249,7 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
         load();
         changedAt = context.sequenceNumber();
         remoteAt = changedAt;
+        operated = true;
         Sent own = sent == null ? null : sent.pollFirst();
         if (own == null || repeating == null) {
             neighbours.watcher.receiving(this);
@@ -297,6 +310,7 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
     public void acknowledge(PendingOp operation, OperationContext context) {
         changedAt = context.sequenceNumber();
         if (operation instanceof PendingOp.Edit edit) {
+            operated = true;
             pending--;
             apply(JsonNull.NULL, context, edit.operation());
             pending += mustRepeat(edit) ? 1 : 0;
@@ -402,7 +416,9 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
     }
 
     void memberLeft(String clientId, int sequenceNumber) {
-        if (quarantine == null) {
+        if (isUnknown() && UnknownChannels.mayChangeAtLeave(this, clientId)) {
+            changedAt = sequenceNumber;
+        } else if (quarantine == null) {
             notifyObject(known -> known.memberLeft(clientId, sequenceNumber));
         }
     }
@@ -604,11 +620,15 @@ public final class Channel implements ChannelHost, PostponingHost, JoiningHost, 
 
     /** Returns the end of an error message that says why this program cannot read the channel. It is empty if it can. */
     public String whyUnreadable() {
+        load();
         return quarantine != null ? ": " + quarantine
-                : object() == null ? "; in JavaScript, only thalweg/full has all built-in types" : "";
+                : isUnknown() ? UnknownChannels.HINT : "";
     }
 
     private void apply(JsonValue contents, OperationContext context, @Nullable ChannelOperation own) {
+        if (isUnknown()) {
+            neighbours.watcher.skipping(this, contents, context);
+        }
         if (object == null || quarantine != null) {
             return;
         }

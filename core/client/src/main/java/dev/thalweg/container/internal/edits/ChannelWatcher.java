@@ -23,6 +23,9 @@ public interface ChannelWatcher {
     /** Called after that. */
     void received(Channel channel);
 
+    /** Called for an operation that is not applied, because this program lacks its DDS. */
+    void skipping(Channel channel, JsonValue contents, OperationContext context);
+
     /** Called before a DDS applies an operation that is not pending in it. */
     void applying(Channel channel, SharedObject<?, ?> object, JsonValue contents, OperationContext context);
 

@@ -27,15 +27,20 @@ public final class EncodedHandles {
 
     /** Returns false if a summary has no handle to a structure. */
     public static boolean mayBeIn(@Nullable SummaryNode summary) {
+        return mayContain(summary, HANDLE);
+    }
+
+    /** Returns false if no blob of a summary contains a text. */
+    public static boolean mayContain(@Nullable SummaryNode summary, String text) {
         if (summary instanceof SummaryNode.Tree tree) {
             for (SummaryNode child : tree.entries().values()) {
-                if (mayBeIn(child)) {
+                if (mayContain(child, text)) {
                     return true;
                 }
             }
             return false;
         }
-        return !(summary instanceof SummaryNode.Blob blob) || blob.text().contains(HANDLE);
+        return !(summary instanceof SummaryNode.Blob blob) || blob.text().contains(text);
     }
 
     /** Returns the handles in a value, which can be a string with the JSON of an operation. */

@@ -100,7 +100,7 @@ public final class SummaryWriter {
             }
             for (Channel channel : store.channels().values()) {
                 if (channel.attachedAt() >= 0 && !writable(channel) && !unchanged(channel, base)
-                        && channel.changedAt() > Math.max(channel.attachedAt(), 0)) {
+                        && channel.hasChanged()) {
                     return "channel " + channel.path() + " of type " + channel.attributes().type()
                             + " was changed by operation " + channel.changedAt() + " and cannot be summarized here"
                             + channel.whyUnreadable();

@@ -103,6 +103,12 @@ public final class WorkWatcher implements BatchWatcher, ChannelWatcher {
         deletions.received(channel);
     }
 
+    /* A pending edit may remove the handle of that channel. */
+    @Override
+    public void skipping(Channel channel, JsonValue contents, OperationContext context) {
+        var _ = late.received.receiving(channel, contents, context);
+    }
+
     @Override
     public void applying(Channel channel, SharedObject<?, ?> object, JsonValue contents, OperationContext context) {
         restores.receiving(object, context);
