@@ -1,4 +1,5 @@
-// Connects pages to the routes of their backend, such as those of the Spring Boot starter.
+// Connects pages to the routes of their backend, such as those of the Spring Boot starter. Java pages have the same rules in
+// dev.thalweg.teavm.Backend, and the tests of both read backend-cases.json.
 
 import { noteGivenLanguage } from "../internal/language.js";
 import type { LinkedRequest } from "../internal/scopes.js";

@@ -2,48 +2,84 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
 import { backendOptions, backendTokens } from "thalweg/backend";
+import table from "./backend-cases.json" with { type: "json" };
 
-const BASE = "http://127.0.0.1:1/app/thalweg/";
-const REQUEST = { tenantId: "acme", documentId: "a&b", refresh: false };
-const responding = (status, body, headers) => ({ fetch: async () => new Response(body, { status, headers }) });
-const offline = { fetch: () => Promise.reject(new TypeError("Failed to fetch")) };
+const ORIGIN = "http://127.0.0.1:1";
+const BASE = `${ORIGIN}/app/thalweg/`;
+const REQUEST = { tenantId: "acme", documentId: "d", refresh: false };
 
-test("the id of the document is encoded", async () => {
-    const tokens = backendTokens(BASE, { fetch: async (url) => Response.json({ token: url }) });
-    assert.equal(await tokens.fetchToken(REQUEST), "http://127.0.0.1:1/app/thalweg/token?document=a%26b&tenant=acme");
-});
+/** Gives the globals what thalweg/backend needs of a page, until the test ends. */
+function simulatePage(t) {
+    const page = { events: [], listeners: new Map(), now: 0, keepAlive: false };
+    const items = new Map();
+    const globals = {
+        window: { localStorage: { getItem: (key) => items.get(key), setItem: (key, value) => items.set(key, value) } },
+        document: {
+            defaultView: { addEventListener: (type, listener) => page.listeners.set(type, listener) },
+            head: { querySelector: () => page.keepAlive },
+        },
+        dispatchEvent: ({ type }) => page.events.push(type),
+    };
+    Object.assign(globalThis, globals);
+    t.mock.method(Date, "now", () => page.now);
+    t.after(() => {
+        Object.keys(globals).forEach((name) => delete globalThis[name]);
+        Object.assign(globalThis[Symbol.for("thalweg.attendance")], { used: undefined, isAnnounced: false }).timeouts.clear();
+    });
+    return page;
+}
 
-test("a token does not come from the browser's cache", async () => {
-    const tokens = backendTokens(BASE, { fetch: async (_, { cache }) => Response.json({ token: cache }) });
-    assert.equal(await tokens.fetchToken(REQUEST), "no-store");
-});
+async function respond(response, signal) {
+    if (response === "silent") await delay(10_000, undefined, { signal });
+    if (response === "broken") throw new TypeError("Failed to fetch");
+    const { body = "", status, headers } = response;
+    return new Response(typeof body === "string" ? body : JSON.stringify(body), { status, headers });
+}
 
-test("the backend is not asked for a token without an id", async () => {
-    await assert.rejects(backendTokens(BASE, offline).fetchToken({ ...REQUEST, documentId: "" }), { status: 403, retryable: false });
-});
-
-test("only the backend's refusals are final", async () => {
-    for (const [options, expected] of [
-        [responding(403, '{"message":"no access"}'), { status: 403, retryable: false, message: "no access" }],
-        [responding(403, "", { "WWW-Authenticate": 'Bearer error="insufficient_scope"' }), { status: 403, retryable: false }],
-        [responding(403, ""), { status: 403, retryable: true }],
-        [responding(401, ""), { status: 401, retryable: false }],
-        [responding(302, ""), { status: 401, retryable: false }],
-        [responding(403, "<h1>Forbidden</h1>"), { status: 403, retryable: true }],
-        [responding(403, '{"timestamp":1,"status":403,"message":"Access Denied"}'), { status: 403, retryable: true }],
-        [responding(404, "{}"), { status: 404, retryable: true }],
-        [responding(500, "{}"), { status: 500, retryable: true }],
-        [responding(200, "<h1>Maintenance</h1>"), { status: 0, retryable: true }],
-        [offline, { status: 0, retryable: true }],
-    ]) {
-        await assert.rejects(backendTokens(BASE, options).fetchToken(REQUEST), expected);
+async function ask(step) {
+    const requests = [];
+    const fetch = (url, { signal, ...init }) => {
+        requests.push({ url, init });
+        return respond(step.response, signal);
+    };
+    const { tenant, language, document: documentId = "d" } = step;
+    const answer =
+        step.ask === "token"
+            ? backendTokens(BASE, { fetch, language })
+                  .fetchToken({ ...REQUEST, tenantId: tenant ?? "acme", documentId })
+                  .then((token) => ({ token }))
+            : backendOptions(BASE, { fetch, tenant }).then((found) => ({ path: found.url.replace(ORIGIN, ""), tenant: found.tenant }));
+    if (step.failure) {
+        const { message = "", ...members } = step.failure;
+        await assert.rejects(answer, { key: undefined, userId: undefined, ...members, message: new RegExp(RegExp.escape(message)) });
+    } else {
+        assert.deepEqual(await answer, step.result);
     }
-});
+    assert.deepEqual(
+        requests.map(({ init }) => init),
+        step.response ? [{ headers: table.headers, redirect: "manual", cache: "no-store" }] : [],
+    );
+    if (step.request) assert.equal(requests[0].url, BASE + step.request);
+}
 
-test("the page of a single-page application is reported with the property to set", async () => {
-    const page = responding(200, "\n<!doctype html><app-root></app-root>");
-    await assert.rejects(backendOptions(BASE, page), { retryable: true, message: /service responded with HTML.*thalweg\.path/ });
+for (const [name, steps] of Object.entries(table.cases)) {
+    test(name, async (t) => {
+        const page = simulatePage(t);
+        for (const step of steps) {
+            page.now += (step.seconds ?? 0) * 1000;
+            page.keepAlive ||= step.keepAlive;
+            if (step.use) page.listeners.get("keydown")({ isTrusted: true });
+            if (step.ask) await ask(step);
+            await delay(1);
+            if (step.events) assert.deepEqual(page.events, step.events);
+        }
+    });
+}
+
+test("a tenant must not be empty", async () => {
+    await assert.rejects(backendOptions(BASE, { tenant: "" }), TypeError);
 });
 
 test("a preloaded token is used once, and only if it is recent and no failure", async (t) => {
@@ -59,39 +95,7 @@ test("a preloaded token is used once, and only if it is recent and no failure", 
     }
 });
 
-test("a page remembers the service for when the backend is unreachable", async (t) => {
-    const items = new Map();
-    globalThis.window = { localStorage: { getItem: (key) => items.get(key), setItem: (key, value) => items.set(key, value) } };
-    t.after(() => delete globalThis.window);
-    await assert.rejects(backendOptions(BASE, offline), { retryable: true });
-
-    await backendOptions(BASE, responding(200, '{"url":"/documents","tenant":"acme"}'));
-    const { url, tenant } = await backendOptions(BASE, offline);
-
-    assert.deepEqual([url, tenant], ["http://127.0.0.1:1/documents", "acme"]);
-    await assert.rejects(backendOptions(BASE, responding(401, "")), { status: 401 });
-});
-
-test("with several tenants, only a page that names its tenant starts without the backend", async (t) => {
-    const items = new Map();
-    globalThis.window = { localStorage: { getItem: (key) => items.get(key), setItem: (key, value) => items.set(key, value) } };
-    t.after(() => delete globalThis.window);
-    const acme = responding(200, '{"url":"/documents","tenant":"acme","multiTenant":true}');
-    await backendOptions(BASE, acme);
-
-    await assert.rejects(backendOptions(BASE, offline), { retryable: true, message: /pass the option tenant/ });
-    assert.equal((await backendOptions(BASE, { ...offline, tenant: "globex" })).tenant, "globex");
-    await assert.rejects(backendOptions(BASE, { ...acme, tenant: "globex" }), { status: 403, retryable: false });
-    await assert.rejects(backendOptions(BASE, { ...acme, tenant: "" }), TypeError);
-});
-
 const tokenOf = (tenantId) => `e30.${Buffer.from(JSON.stringify({ tenantId })).toString("base64url")}.signature`;
-
-test("a token of another tenant counts as a missing login", async () => {
-    const tokens = backendTokens(BASE, responding(200, JSON.stringify({ token: tokenOf("müller") })));
-    await assert.rejects(tokens.fetchToken(REQUEST), { status: 401, retryable: false });
-    assert.equal(await tokens.fetchToken({ ...REQUEST, tenantId: "müller" }), tokenOf("müller"));
-});
 
 test("a preloaded token of another tenant is not used", async (t) => {
     t.after(() => delete globalThis.document);

@@ -2,6 +2,7 @@ package dev.thalweg.teavm;
 
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import dev.thalweg.embedded.EmbeddedService;
@@ -46,6 +47,11 @@ final class Site implements AutoCloseable {
         files = SimpleFileServer.createFileServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Files.createDirectories(TestPages.FOLDER), SimpleFileServer.OutputLevel.NONE);
         files.start();
+    }
+
+    /** Answers the requests below a path at the origin of the pages. */
+    void route(String path, HttpHandler handler) {
+        files.createContext(path, handler);
     }
 
     /** Returns a browser with storage of its own. */

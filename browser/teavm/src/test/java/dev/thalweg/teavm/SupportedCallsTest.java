@@ -41,7 +41,8 @@ class SupportedCallsTest {
     @Test
     void aPageCanCallAllOtherMethods() throws Exception {
         List<Class<?>> types = apiTypes();
-        assertThat(types).contains(ThalwegClient.class, SharedDocument.class, TreeTypes.class, SharedMatrix.class);
+        assertThat(types).contains(ThalwegClient.class, SharedDocument.class, TreeTypes.class, SharedMatrix.class,
+                Backend.class);
         StringBuilder source = new StringBuilder("public class Calls {\nstatic Object any;\n");
         StringBuilder main = new StringBuilder("public static void main(String[] arguments) throws Throwable {\n");
         for (int i = 0; i < types.size(); i++) {
@@ -77,7 +78,7 @@ class SupportedCallsTest {
                 error -> assertThat(error).startsWith("TypeScriptSchema.of(DocumentType) needs reflection and files"));
     }
 
-    /* Those of core and jvm. */
+    /* Those of core, jvm and this module. Watch runs the compiler. */
     private static List<Class<?>> apiTypes() throws IOException {
         List<Class<?>> types = new ArrayList<>();
         for (String line : Files.readAllLines(ROOT.resolve("api.txt"))) {
@@ -86,12 +87,12 @@ class SupportedCallsTest {
                 String name = names[0] + "." + names[1].replace('.', '$');
                 if (Stream.of("base", "crdt", "protocol", "dds", "client", "replication", "localfirst")
                         .map(module -> ROOT.resolve("core").resolve(module)).anyMatch(module -> has(module, name))
-                        || has(ROOT.resolve("jvm"), name)) {
+                        || has(ROOT.resolve("jvm"), name) || has(ROOT.resolve("browser/teavm"), name)) {
                     types.add(Class.forName(SupportedCallsTest.class.getModule(), name));
                 }
             }
         }
-        return types.stream().filter(type -> Modifier.isPublic(type.getModifiers())).toList();
+        return types.stream().filter(type -> Modifier.isPublic(type.getModifiers()) && type != Watch.class).toList();
     }
 
     private static boolean has(Path module, String className) {
