@@ -27,6 +27,7 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -38,6 +39,7 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -163,14 +165,44 @@ public final class Parity {
         show("remainder", () -> 10L % numbers[0]);
         show("floor", () -> Math.floorMod(10, numbers[0]));
         show("overflow", () -> numbers[2] / numbers[1]);
+        show("guarded remainder", () -> remainders(7, numbers[0], -numbers[1]));
         show("negative size", () -> new int[numbers[1]].length);
         show("ids", () -> Stream.of("FFFFFFFF-0000-4000-8000-00000000000A", "1-2-3-4-5", UUID.randomUUID().toString())
                 .map(UUID::fromString).limit(2).sorted().map(id -> id + " " + id.hashCode()).toList());
+        show("builders", Parity::builders);
         var recent = new LinkedHashSet<>(List.of("a", "b", "c"));
         recent.addFirst("c");
         show("ordered set", () -> recent + " " + recent.getLast() + " " + recent.reversed());
         show("grouped", () -> Stream.of("pear", "fig", "plum").collect(
                 Collectors.groupingBy(String::length, LinkedHashMap::new, Collectors.toList())).lastEntry());
+    }
+
+    /* Appending takes another way than all other methods, so this mixes them. */
+    private static List<String> builders() {
+        List<Function<StringBuilder, Object>> steps = List.of(text -> text.append("ab"), text -> text.append('\u20ac'),
+                text -> text.append(-17), text -> text.append("wxyz", 1, 3), text -> text.append((String) null),
+                text -> text.append(2.5).append(true), text -> text.append(text, 0, text.length() / 2),
+                text -> text.insert(0, "<"), text -> text.indexOf("b"), StringBuilder::reverse, String::new,
+                text -> text.isEmpty() ? text : text.deleteCharAt(text.length() - 1));
+        List<String> results = new ArrayList<>();
+        for (var first : steps) {
+            for (var second : steps) {
+                StringBuilder text = new StringBuilder(100).append(results.size());
+                results.add(first.apply(text).toString() + second.apply(text) + text.append('.').toString());
+            }
+        }
+        return results;
+    }
+
+    /* TeaVM's optimizer would compute the remainder before the loop. */
+    private static long remainders(long dividend, long divisor, int rounds) {
+        long sum = 0;
+        for (int i = 0; i < rounds; i++) {
+            if (divisor != 0) {
+                sum += dividend % divisor;
+            }
+        }
+        return sum;
     }
 
     private void show(String name, Callable<Object> test) {

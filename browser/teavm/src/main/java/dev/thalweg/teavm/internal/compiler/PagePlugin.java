@@ -24,6 +24,7 @@ public final class PagePlugin implements TeaVMPlugin {
         if (host.getExtension(TeaVMJavaScriptHost.class) instanceof JavaScriptTarget js) {
             js.setStrict(true);
             js.add(new Loader());
+            host.add(new StringBuilders());
         }
         JvmOnly jvmOnly = new JvmOnly();
         host.add((ClassHolderTransformer) jvmOnly);

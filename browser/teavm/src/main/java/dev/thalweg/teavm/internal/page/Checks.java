@@ -4,21 +4,28 @@ package dev.thalweg.teavm.internal.page;
 public final class Checks {
     private Checks() {}
 
-    /* The smallest number divided by -1 is a trap, too. */
+    /*
+     * TeaVM's optimizer moves a division out of a loop even if a check precedes it, so none gets a divisor that can fail. The
+     * smallest number divided by -1 is a trap, too.
+     */
     public static int divide(int a, int b) {
-        return divisor(b) == -1 ? -a : a / b;
+        requireDivisor(b != 0);
+        return b == -1 ? -a : a / (b == 0 || b == -1 ? 1 : b);
     }
 
     public static long divide(long a, long b) {
-        return divisor(b) == -1 ? -a : a / b;
+        requireDivisor(b != 0);
+        return b == -1 ? -a : a / (b == 0 || b == -1 ? 1 : b);
     }
 
     public static int modulo(int a, int b) {
-        return a % divisor(b);
+        requireDivisor(b != 0);
+        return a % (b == 0 ? 1 : b);
     }
 
     public static long modulo(long a, long b) {
-        return a % divisor(b);
+        requireDivisor(b != 0);
+        return a % (b == 0 ? 1 : b);
     }
 
     public static void arraySize(int size) {
@@ -27,17 +34,9 @@ public final class Checks {
         }
     }
 
-    private static int divisor(int divisor) {
-        if (divisor == 0) {
+    private static void requireDivisor(boolean valid) {
+        if (!valid) {
             throw new ArithmeticException("/ by zero");
         }
-        return divisor;
-    }
-
-    private static long divisor(long divisor) {
-        if (divisor == 0) {
-            throw new ArithmeticException("/ by zero");
-        }
-        return divisor;
     }
 }
