@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  *
  * <p>It writes {@code classes.js}, its source map and the loader {@code thalweg-page.js}. The program keeps its Java names and is
  * not optimized, so publish only what the {@code teavm-maven-plugin} builds. After an error, the last program stays.
- * The class files go into the folder {@code OUTPUT_FOLDER-classes}.
  */
 public final class Watch {
     private static final Duration POLL = Duration.ofMillis(200);
@@ -33,9 +32,8 @@ public final class Watch {
             throw new IllegalArgumentException(
                     "expected MAIN_CLASS OUTPUT_FOLDER SOURCE_FOLDER..., was " + List.of(arguments));
         }
-        Path output = Path.of(arguments[1]).toAbsolutePath().normalize();
-        Sources sources = new Sources(Stream.of(arguments).skip(2).map(Path::of).toList(),
-                Path.of(output + "-classes"));
+        Path output = Path.of(arguments[1]);
+        Sources sources = new Sources(Stream.of(arguments).skip(2).map(Path::of).toList());
         PageCompiler page = new PageCompiler(arguments[0], sources.folders(), output);
         while (true) {
             if (sources.changed()) {

@@ -11,20 +11,21 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/** The Java files of a page, and the folder of their classes. */
+/** The Java files of a page, and their classes in a temporary folder. */
 public final class Sources {
     private final List<Path> folders;
     private final Path classes;
     private @Nullable Map<Path, Long> times;
 
-    public Sources(List<Path> folders, Path classes) {
+    public Sources(List<Path> folders) throws IOException {
         for (Path folder : folders) {
             if (!Files.isDirectory(folder)) {
                 throw new IllegalArgumentException("there is no folder " + folder.toAbsolutePath());
             }
         }
         this.folders = folders;
-        this.classes = classes;
+        classes = Files.createTempDirectory("thalweg-page");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(classes.toFile())));
     }
 
     public List<Path> folders() {
@@ -40,9 +41,8 @@ public final class Sources {
 
     /** Returns the folder of the classes, or null after printing the errors. */
     public @Nullable Path compile() throws IOException {
-        for (File file : files(Files.createDirectories(classes).toFile(), ".class").toList()) {
-            Files.delete(file.toPath());
-        }
+        delete(classes.toFile());
+        Files.createDirectories(classes);
         Stream<String> options = Stream.of("-g", "-parameters", "-proc:none", "-encoding", "UTF-8", "-d",
                 classes.toString(), "-cp", System.getProperty("java.class.path"));
         return ToolProvider.getSystemJavaCompiler().run(null, null, null,
@@ -51,13 +51,20 @@ public final class Sources {
     }
 
     private List<File> files() {
-        return folders.stream().flatMap(folder -> files(folder.toFile(), ".java")).toList();
+        return folders.stream().flatMap(folder -> javaFiles(folder.toFile())).toList();
     }
 
     /* Unlike Files.walk, this does not fail while an editor replaces a file. Editors hide their own files. */
-    private static Stream<File> files(File start, String ending) {
+    private static Stream<File> javaFiles(File start) {
         return start.listFiles() instanceof File[] children
-                ? Stream.of(children).filter(child -> !child.isHidden()).flatMap(child -> files(child, ending))
-                : start.getName().endsWith(ending) ? Stream.of(start) : Stream.empty();
+                ? Stream.of(children).filter(child -> !child.isHidden()).flatMap(Sources::javaFiles)
+                : start.getName().endsWith(".java") ? Stream.of(start) : Stream.empty();
+    }
+
+    private static void delete(File file) {
+        if (file.listFiles() instanceof File[] children) {
+            Stream.of(children).forEach(Sources::delete);
+        }
+        var _ = file.delete();
     }
 }
