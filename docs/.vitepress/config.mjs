@@ -36,6 +36,7 @@ const sidebar = [
       page("An existing text column", "linked-texts"),
       page("Change a linked record", "change-linked-records"),
       page("Java", "java"),
+      page("Write a page in Java", "java-page"),
       page("Kotlin", "kotlin"),
       page("JavaScript", "javascript"),
       page("React", "react"),
@@ -144,6 +145,7 @@ const sidebar = [
     ], true),
     section("Details of the guides", [
       page("Clients", "reference/clients"),
+      page("Java pages", "reference/java-pages"),
       page("Spring Boot", "reference/spring-boot"),
       page("Forms", "reference/forms"),
       page("Linked rows", "reference/linked-rows"),

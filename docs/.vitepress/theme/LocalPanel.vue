@@ -9,7 +9,7 @@ import { useSeen } from "./demo.js";
  */
 const props = defineProps({ sheet: String, element: String, title: { type: String, required: true } });
 const page = props.element ? `/example.html?element=${props.element}`
-  : props.sheet === "document" ? "/document.html" : `/panel.html?sheet=${props.sheet}`;
+  : ["document", "java"].includes(props.sheet) ? `/${props.sheet}.html` : `/panel.html?sheet=${props.sheet}`;
 
 const place = ref();
 const seen = useSeen(place);
@@ -28,7 +28,7 @@ function fit({ target: frame }) {
 </script>
 
 <template>
-  <div ref="place" class="demo panel" :class="element">
+  <div ref="place" class="demo panel" :class="element ?? sheet">
     <iframe v-if="seen" :src="withBase(page)" :title="title" @load="fit"></iframe>
   </div>
 </template>

@@ -180,6 +180,15 @@ class DocumentationSiteIT {
     /** Waits until a demo converges; returns the data structures that it shows. */
     private List<String> demoConverges(Page page, Locator demo) {
         demo.scrollIntoViewIfNeeded();
+        if (demo.getAttribute("class").contains("java")) {
+            Locator notes = demo.frameLocator("iframe").getByLabel("Notes");
+            Locator urgent = demo.frameLocator("iframe").getByLabel("Sand is urgent");
+            notes.nth(1).fill("By Friday");
+            urgent.first().check();
+            PlaywrightAssertions.assertThat(notes.first()).hasValue("By Friday");
+            PlaywrightAssertions.assertThat(urgent.nth(1)).isChecked();
+            return List.of("java");
+        }
         if (demo.getAttribute("class").contains("panel")) {
             PlaywrightAssertions.assertThat(demo.frameLocator("iframe").locator("[data-state]").first())
                     .hasAttribute("data-state", Pattern.compile("alike|converged"));
