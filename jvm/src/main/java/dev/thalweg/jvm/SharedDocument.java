@@ -59,6 +59,8 @@ public interface SharedDocument<T> extends Shared<T> {
     /**
      * Closes the document at once, and gives up the edits that neither the service nor a store on the device has. Edits that
      * are on their way may still arrive. Unlike {@link #close}, it never fails.
+     *
+     * <p>In a page, it also deletes the work that the tab has kept after an error has closed the document.
      */
     void discardAndClose();
 
@@ -286,7 +288,8 @@ public interface SharedDocument<T> extends Shared<T> {
      * Sets the listener for work that the service has rejected, or whose place another user has deleted. It is called once
      * for all edits that were pending together, when the service has decided on them. With a store, each opening returns
      * the work again until it is {@linkplain ReturnedWork#dismiss dismissed}. Without this listener, {@link #onUnsentWork}
-     * receives the work. Local-first documents have no such work.
+     * receives the work. Local-first documents have no such work. In a page without a store, work that this listener has
+     * received survives a reload only with {@link #watchReturnedWork}.
      *
      * @param listener runs on the client's thread. It also receives the work that was returned before it was set: the last
      *                 20 pieces without a store

@@ -74,6 +74,24 @@ class MistakesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"js", "wasm"})
+    void withoutAStoreTheTabKeepsThatWork(String target) {
+        try (BrowserContext device = site.device()) {
+            String id = UUID.randomUUID().toString();
+            Site.Tab tab = site.open(device, Programs.class, target, "mistake", site.service.address(), id, "edit",
+                    "nested edits", "");
+            tab.line("end");
+            if (!tab.lines().contains("usable")) {
+                assertThat(keys(id)).isEmpty();
+                tab.lines().clear();
+                site.open(tab, "thalweg-page.js", "Programs", target, "mistake", site.service.address(), id, "", "none",
+                        "").line("usable");
+            }
+            assertThat(keys(id)).contains("before").doesNotContain("half");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"js", "wasm"})
     void anUncaughtExceptionShowsItsClassAndMessage(String target) {
         try (BrowserContext device = site.device()) {
             Site.Tab tab = site.open(device, Programs.class, target, "uncaught");
@@ -86,7 +104,8 @@ class MistakesTest {
     }
 
     private static Site.Tab run(BrowserContext device, String target, String id, String place, String kind) {
-        Site.Tab tab = site.open(device, Programs.class, target, "mistake", site.service.address(), id, place, kind);
+        Site.Tab tab = site.open(device, Programs.class, target, "mistake", site.service.address(), id, place, kind,
+                "mistakes");
         tab.line("end");
         return tab;
     }

@@ -43,7 +43,7 @@ class ParityTest {
         List<String> expected = new ArrayList<>();
         More.main(site.service.address(), store.toString(), expected::add);
         assertThat(expected).contains("read Order[article=Sand, amount=7]", "restored Order[article=Sand, amount=1]",
-                "text local first");
+                "text local first", "stored text on the device");
         assertPrints(expected, target, "more", site.service.address(), "more");
     }
 

@@ -70,6 +70,11 @@ final class Site implements AutoCloseable {
     Tab open(BrowserContext device, String loader, String program, String target, String... arguments) {
         Tab tab = new Tab(device.newPage(), new ArrayList<>());
         tab.page.onConsoleMessage(message -> tab.lines.add(message.text().stripTrailing()));
+        return open(tab, loader, program, target, arguments);
+    }
+
+    /** Replaces the page of a tab. */
+    Tab open(Tab tab, String loader, String program, String target, String... arguments) {
         String name = UUID.randomUUID() + ".html";
         Path html = TestPages.FOLDER.resolve(name);
         try {

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.teavm.jso.browser.Window;
 import org.teavm.jso.dom.html.HTMLDocument;
 
-/** Makes a mistake in a callback, between two edits of a map that has a store. */
+/** Makes a mistake in a callback, between two edits of a map. */
 public final class Mistakes {
     public static final String KEY = "a development key of at least 32 bytes";
 
@@ -24,10 +24,10 @@ public final class Mistakes {
 
     private Mistakes() {}
 
-    /** The mistake {@code none} only sends what the store has kept. */
-    public static void main(String service, String id, String place, String kind) {
+    /** The mistake {@code none} only sends what the store or the tab has kept. An empty name means no store. */
+    public static void main(String service, String id, String place, String kind, String store) {
         var client = ThalwegClient.at(service, Users.tokens("ada"));
-        var document = client.open(id, TYPE, Path.of("mistakes")).join();
+        var document = (store.isEmpty() ? client.open(id, TYPE) : client.open(id, TYPE, Path.of(store))).join();
         if (!kind.equals("none")) {
             document.disconnect();
             document.edit(map -> map.set("before", YES));

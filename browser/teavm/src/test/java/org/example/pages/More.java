@@ -54,6 +54,16 @@ public final class More {
         var same = client.openText("text-" + id).join();
         same.synced().join();
         out.accept("text " + same.read(rich -> rich.text()));
+        var kept = client.openText("kept-" + id, store).join();
+        kept.disconnect();
+        kept.edit(rich -> rich.insert(0, "on the device"));
+        kept.close();
+        kept.closed().join();
+        var again = client.openText("kept-" + id, store).join();
+        out.accept("stored text " + again.read(rich -> rich.text()));
+        again.synced().join();
+        again.close();
+        again.closed().join();
         document.close();
         document.closed().join();
         client.clearStore(store).join();

@@ -8,7 +8,7 @@ public final class Programs {
         switch (arguments[0]) {
             case "parity" -> Parity.main(IO::println);
             case "more" -> More.main(arguments[1], arguments[2], IO::println);
-            case "mistake" -> Mistakes.main(arguments[1], arguments[2], arguments[3], arguments[4]);
+            case "mistake" -> Mistakes.main(arguments[1], arguments[2], arguments[3], arguments[4], arguments[5]);
             case "uncaught" -> Mistakes.main();
             default -> throw new IllegalArgumentException(arguments[0]);
         }

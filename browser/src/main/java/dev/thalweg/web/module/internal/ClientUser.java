@@ -1,6 +1,7 @@
 package dev.thalweg.web.module.internal;
 
 import dev.thalweg.driver.TokenProvider;
+import dev.thalweg.driver.internal.InsecureTokens;
 import dev.thalweg.json.JsonBoolean;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -19,13 +20,15 @@ import org.teavm.jso.browser.TimerHandler;
 /** Refuses the tokens of another user while a document has a store or unsent work, as if the login had expired. */
 /* The tabs of a browser share their cookies, so a login in one tab changes the tokens of all. */
 public final class ClientUser {
-    static final String CHANGING = "changingUserIds";
+    private static final String CHANGING = "changingUserIds";
 
     /* Stands for the predecessor of a user if the client has had no token before. No id is empty. */
     private static final String ANYBODY = "";
 
     final TokenProvider provider;
     final GuestIds guests;
+    /** Precedes the message about a token of another user. */
+    final String hint;
     /** The arguments of {@link #continueAs}. */
     final List<String> successors = new ArrayList<>();
     /** The option {@code userId}, or null. */
@@ -42,19 +45,42 @@ public final class ClientUser {
     /* The ids of the users by the keys of stores. */
     private final Map<String, String> storeUsers = new HashMap<>();
 
-    /** @param options with the optional {@code userId} and {@code changingUserIds} */
-    ClientUser(TokenProvider provider, JSObject options) {
+    /**
+     * Creates the user of a Java client, which has no options.
+     *
+     * @param required the only id, or null if the tokens tell it
+     */
+    public ClientUser(TokenProvider provider, @Nullable String required) {
+        this(provider, "", true, false);
+        this.required = required;
+    }
+
+    private ClientUser(TokenProvider provider, String hint, boolean detects, boolean changing) {
         this.provider = provider;
+        this.hint = hint;
+        this.detects = detects;
+        this.changing = changing;
         guests = new GuestIds(provider, task -> later(task::run));
+    }
+
+    /** @param options with the optional {@code userId} and {@code changingUserIds} */
+    static ClientUser of(TokenProvider provider, JSObject options) {
         JSObject userId = Js.member(options, "userId");
-        required = Js.missing(userId) ? null : checked(userId);
+        String required = Js.missing(userId) ? null : checked(userId);
         JSObject given = Js.member(options, CHANGING);
-        detects = Js.missing(given);
-        JsonValue value = detects ? JsonValue.of(false) : Js.value(given, CHANGING);
+        JsonValue value = Js.missing(given) ? JsonValue.of(false) : Js.value(given, CHANGING);
         if (!(value instanceof JsonBoolean flag)) {
             throw new IllegalArgumentException(CHANGING + " must be a boolean, was " + value.toJson());
         }
-        changing = flag.value();
+        ClientUser user = new ClientUser(provider, "if it is the same person, use continueAs or " + CHANGING + ": ",
+                Js.missing(given), flag.value());
+        user.required = required;
+        return user;
+    }
+
+    /** Returns the user of an opening, who has had no token yet. */
+    public DocumentUser opening(String tenant, String documentId, @Nullable String store, JSObject options) {
+        return new DocumentUser(this, store, new TokenProvider.Request(tenant, documentId, false), options);
     }
 
     /** Returns the id of the only user whose tokens are accepted for a store, or null if there is none. */
@@ -133,7 +159,7 @@ public final class ClientUser {
 
     /** Returns whether a user may continue with what a device has kept for an owner. */
     boolean mayContinue(String id, JsonObject owner, String ownerId) {
-        boolean sameName = GuestIds.claim(lastToken, JsInsecureTokens.RANDOM_ID) != null
+        boolean sameName = GuestIds.claim(lastToken, InsecureTokens.RANDOM_ID) != null
                 && Objects.equals(GuestIds.userOf(lastToken).get("name"), owner.get("name"));
         // An earlier page may not have found out that its user was a guest.
         boolean bothGuests = guests.contains(id) && !owner.has(DocumentUser.FIXED) && guests.resemble(owner);

@@ -25,12 +25,16 @@ import org.teavm.jso.JSObject;
 public final class DocumentUser implements TokenProvider, StoreUser {
     /** The member of a recorded owner who is known to be no guest. */
     static final String FIXED = "$fixed";
+    /** The member of {@link Failure#details} in which a token provider names the user whom it has refused. */
+    static final String REFUSED = "userId";
 
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     /* A token provider that has not answered by then counts as unreachable. */
     private static final int TOKEN_MILLIS = 5_000;
-    private static final String HINT = "if it is the same person, use continueAs or " + ClientUser.CHANGING + ": ";
+
+    /** See {@link StoreUser#needsAllEdits}. */
+    public boolean needsAllEdits;
 
     private final ClientUser client;
     private final @Nullable String store;
@@ -80,7 +84,7 @@ public final class DocumentUser implements TokenProvider, StoreUser {
                     outcome.succeeded(token);
                 } else {
                     // The option has no effect on userId.
-                    String hint = client.required == null ? HINT : "";
+                    String hint = client.required == null ? client.hint : "";
                     Reason reason = Reasons.otherUser();
                     outcome.failed(
                             new Failure(UNAUTHORIZED, hint + reason.sentence(), false, 0, Reason.details(reason)));
@@ -130,6 +134,11 @@ public final class DocumentUser implements TokenProvider, StoreUser {
     @Override
     public boolean owns(JsonObject owner) {
         return isOwner(assumed == null ? id() : idOf(assumed), owner);
+    }
+
+    @Override
+    public boolean needsAllEdits() {
+        return needsAllEdits;
     }
 
     @Override
@@ -202,9 +211,9 @@ public final class DocumentUser implements TokenProvider, StoreUser {
         @Override
         public void failed(Failure failure) {
             boolean refused = !failure.retryable() || failure.code() == UNAUTHORIZED || failure.code() == FORBIDDEN;
-            if (refused && client.provider instanceof JsTokens tokens && id() == null) {
+            if (refused && id() == null && failure.details().get(REFUSED) instanceof JsonString user) {
                 // A user who has lost access still gets the edits that can no longer be sent.
-                latest = tokens.refusedUser;
+                latest = user.value();
             }
             end(!refused);
         }

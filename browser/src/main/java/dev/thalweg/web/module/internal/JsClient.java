@@ -27,7 +27,6 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.ReservedIds;
-import dev.thalweg.replication.internal.StoreUser;
 import dev.thalweg.web.module.internal.dds.Structures;
 import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
@@ -80,11 +79,11 @@ public final class JsClient {
         // A server that only renders pages needs no class, so its lack is reported when a document is opened.
         webSocket = Js.missing(given) ? BrowserSockets.own() : BrowserSockets.required(given);
         platform = BrowserPlatform.create(webSocket);
-        user = new ClientUser(new JsTokens(Js.member(options, "tokenProvider")), options);
+        user = ClientUser.of(new JsTokens(Js.member(options, "tokenProvider")), options);
         client = client(Js.optionalText(Js.member(options, "mode"), "mode"));
         summaries = Js.member(options, "summaries");
         defaultStore = Js.optionalText(Js.member(options, "store"), "store");
-        senders = StoredSenders.of(this, defaultStore, ServiceOptions.tenant(options));
+        senders = StoredSenders.of(this, true, user, defaultStore, ServiceOptions.tenant(options));
         memory = null;
         opened = container -> {};
         JsStore.offerListing(this, options, ServiceOptions.tenant(options));
@@ -99,7 +98,7 @@ public final class JsClient {
         this.platform = platform;
         webSocket = Js.undefined();
         endpoint = new ServiceEndpoint("", "", "", "none");
-        this.user = new ClientUser(
+        this.user = ClientUser.of(
                 (request, outcome) -> outcome.failed(Failure.permanent(501, "an in-memory service has no accounts")),
                 options);
         this.user.required = user.get("id") instanceof JsonString id ? id.value() : null;
@@ -562,18 +561,7 @@ public final class JsClient {
 
     /** @param store the one whose user the tokens must have */
     private DocumentUser userOf(ServiceEndpoint at, String documentId, @Nullable String store, JSObject options) {
-        return new DocumentUser(user, store, new TokenProvider.Request(at.tenant(), documentId, false), options);
-    }
-
-    /** Returns the user of a document, who has had no token yet. */
-    public DocumentUser userOf(String tenant, String documentId, @Nullable String store) {
-        return new DocumentUser(user, store, new TokenProvider.Request(tenant, documentId, false), Js.undefined());
-    }
-
-    /** Returns the user of a store, or {@link StoreUser#ANY} if that is not known yet. */
-    public StoreUser knownUser(String tenant, String store) {
-        DocumentUser known = userOf(tenant, "", store);
-        return known.id() == null ? StoreUser.ANY : known;
+        return user.opening(at.tenant(), documentId, store, options);
     }
 
     /** Returns whether its documents exist only in this program. */

@@ -14,9 +14,6 @@ import org.teavm.jso.JSObject;
 /** The JavaScript class {@code InsecureTokenProvider}, which signs tokens in the client. For development only. */
 @JSClass(name = "InsecureTokenProvider")
 public final class JsInsecureTokens {
-    /** The claim that the user's id is random, so that the name tells whose a store is. */
-    static final String RANDOM_ID = "randomUserId";
-
     private final InsecureTokens tokens;
     private final JsonObject claims;
     /** @param user a name, or an object with an {@code id} */
@@ -24,7 +21,8 @@ public final class JsInsecureTokens {
     public JsInsecureTokens(JSObject tenantKey, JSObject user) {
         Errors.install();
         JsonValue given = Js.value(user, "user");
-        claims = given instanceof JsonObject ? JsonObject.EMPTY : JsonObject.of(RANDOM_ID, JsonValue.of(true));
+        claims = given instanceof JsonObject ? JsonObject.EMPTY
+                : JsonObject.of(InsecureTokens.RANDOM_ID, JsonValue.of(true));
         tokens = new InsecureTokens(Js.text(tenantKey, "tenantKey"), given instanceof JsonObject object
                 ? object
                 : JsonObject.builder().put("id", new BrowserIds().uuid()).put("name", Js.text(user, "user")).build());

@@ -3,6 +3,7 @@ package dev.thalweg.web.module.internal;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ReturnedItem;
 import dev.thalweg.container.ReturnedWork;
+import dev.thalweg.container.internal.ContainerRuntime;
 import dev.thalweg.dds.EditPlace;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
@@ -43,10 +44,7 @@ final class JsReturnedWork {
         listening = true;
         container.onReturnedWork(work -> {
             JSObject shown = works.containsKey(work) ? works.get(work) : toJs(work, document.sibling(work.document()));
-            // Such a program need not dismiss its work, so the tab does not keep it.
-            if (!watched && document.store == null) {
-                work.dismiss();
-            }
+            ContainerRuntime.of(container).store.returned().received(work);
             tell(checked, shown);
         });
     }

@@ -2,6 +2,8 @@ package dev.thalweg.web.module.internal;
 
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.TokenProvider;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.internal.Reason;
@@ -14,10 +16,6 @@ import org.teavm.jso.JSObject;
 
 /** Requests tokens from a JavaScript object with a method {@code fetchToken}. */
 public final class JsTokens implements TokenProvider {
-    /** The user that the latest refusal has named, or null. */
-    @Nullable
-    String refusedUser;
-
     private final JSObject provider;
     private final boolean anyTenant;
 
@@ -38,7 +36,7 @@ public final class JsTokens implements TokenProvider {
         JsTokens tokens = new JsTokens(Js.member(options, "tokenProvider"), unnamed);
         String store = Js.optionalText(Js.member(options, "store"), "store");
         return store == null && Js.missing(Js.member(options, "userId")) ? tokens
-                : new DocumentUser(new ClientUser(tokens, options), store, document, options);
+                : new DocumentUser(ClientUser.of(tokens, options), store, document, options);
     }
 
     @JSFunctor
@@ -70,9 +68,9 @@ public final class JsTokens implements TokenProvider {
                 outcome.succeeded(text);
             }
         }, (status, message, retryable, after, userId, key) -> {
-            refusedUser = userId;
+            JsonObject details = Reason.details(key == null ? null : Reason.of(message, key));
             outcome.failed(new Failure(status, "tokenProvider: " + message, retryable, after,
-                    Reason.details(key == null ? null : Reason.of(message, key))));
+                    userId == null ? details : details.with(DocumentUser.REFUSED, JsonValue.of(userId))));
         });
     }
 

@@ -12,17 +12,17 @@ import org.jspecify.annotations.Nullable;
 /** Counts the uploads of a document that have not ended. */
 public final class RunningUploads {
     /** Receive each new result of {@link #any}. */
-    final Listeners<Boolean> listeners = new Listeners<>();
+    public final Listeners<Boolean> listeners = new Listeners<>();
     /** The key of why an upload has failed since the last one began, or null. */
     public @Nullable String refusal;
     private final Set<Outcome<Handle>> running = new HashSet<>();
     private boolean reported;
 
-    boolean any() {
+    public boolean any() {
         return !running.isEmpty();
     }
 
-    void run(Consumer<Outcome<Handle>> upload, Outcome<Handle> outcome) {
+    public void run(Consumer<Outcome<Handle>> upload, Outcome<Handle> outcome) {
         running.add(outcome);
         refusal = null;
         try {

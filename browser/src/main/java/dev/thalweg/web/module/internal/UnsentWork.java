@@ -63,7 +63,8 @@ final class UnsentWork {
             return null;
         }
         // The pending edits of a container that an error has closed are among the unsent edits.
-        if (!pendingTold && (listeners.isUntold() || !container.disposed() && hasPendingEdits())) {
+        if (!pendingTold && (listeners.isUntold()
+                || !container.disposed() && WorkFollower.hasPendingEdits(container, refusals))) {
             return Failure.permanent(0, "document " + container.documentId()
                     + " was closed with edits that the service has not acknowledged");
         }
@@ -71,14 +72,9 @@ final class UnsentWork {
         return rejection != null ? rejection : ContainerRuntime.of(container).takeUnreceivedWork();
     }
 
-    private boolean hasPendingEdits() {
-        return container.dirty() && container.unsentEdits().size() > refusals;
-    }
-
     /** Returns whether there are edits or uploads that would end with the page. */
     boolean isAtRisk() {
-        JsStore store = document.store;
-        return document.uploads.any() || (store == null || store.isFailing()) && hasPendingEdits();
+        return WorkFollower.isAtRisk(container, document.store, document.uploads, refusals);
     }
 
     void onUnsentEdit(JSObject listener) {

@@ -1,10 +1,7 @@
 package dev.thalweg.web.module.internal;
 
-import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
-import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.platform.Subscription;
 import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.JsListeners;
 import dev.thalweg.web.module.internal.js.PageEvents;
@@ -13,14 +10,10 @@ import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
-/** Tells a client whether one of its documents has unsent work, and connects that document to {@code stores/work.ts}. */
-final class WorkHooks {
+/** Follows the work of a JavaScript container, and connects that to {@code stores/work.ts}. */
+final class WorkHooks extends WorkFollower {
     private final JsClient client;
     private final JsContainer document;
-    /* Whether the page has work for the document beside its edits, such as a typed value. */
-    private boolean unsaved;
-    /* Whether the document has had a connection, or has failed to get one. */
-    private boolean reconnects;
     private boolean asks;
     @JSFunctor
     private interface Flag extends JSObject {
@@ -58,31 +51,15 @@ final class WorkHooks {
     }
 
     private WorkHooks(JsClient client, JsContainer document) {
+        super(client.user, document.container(), document.uploads);
         this.client = client;
         this.document = document;
-        reconnects = document.container().connectionState() == ConnectionState.CONNECTED;
     }
 
     /** Makes a document one of a client. */
     static void install(JsClient client, JsContainer document) {
         WorkHooks hooks = new WorkHooks(client, document);
         document.client = client;
-        Subscription _ = document.container().subscribe(event -> {
-            if (event instanceof ContainerEvent.Dirty || event instanceof ContainerEvent.Saved
-                    || event instanceof ContainerEvent.Closed || event instanceof ContainerEvent.Attached) {
-                hooks.report();
-            } else if (event instanceof ContainerEvent.ReconnectScheduled) {
-                hooks.reconnects = true;
-            } else if (event instanceof ContainerEvent.ConnectionChanged change
-                    && change.state() == ConnectionState.CONNECTED) {
-                boolean told = tellConnected(client, document, hooks.reconnects);
-                if (client.senders != null) {
-                    client.senders.connected(document.container().documentId(), hooks.reconnects, told);
-                }
-                hooks.reconnects = true;
-            }
-        });
-        Subscription unusedAsWell = document.uploads.listeners.add(uploading -> hooks.report());
         define(document, client, value -> {
             hooks.unsaved = value;
             hooks.report();
@@ -93,18 +70,26 @@ final class WorkHooks {
                 || Js.value(owner, "owner") instanceof JsonObject claim && document.user.owns(claim),
                 JsListeners.function(hooks::keepNothing), () -> document.left, key -> PageLocks.hold(key),
                 (key, listener) -> PageLocks.whenLeft(key, free -> listener.set(free)));
-        hooks.report();
+        hooks.start();
     }
 
-    private void report() {
+    @Override
+    protected void connected(boolean again) {
+        boolean told = tellConnected(client, document, again);
+        if (client.senders != null) {
+            client.senders.connected(document.container().documentId(), again, told);
+        }
+    }
+
+    @Override
+    void report() {
         Container container = document.container();
         // The listener keeps the document in memory, so one that is only read gets none.
         if (!asks && !client.isInMemory() && (container.dirty() || document.uploads.any())) {
             asks = true;
             document.question = PageEvents.askBeforeLeaving(document, document.unsent::isAtRisk);
         }
-        client.user.setWorking(this, container.documentId(),
-                !container.disposed() && (container.dirty() || document.uploads.any() || unsaved));
+        super.report();
     }
 
     private void keepNothing() {

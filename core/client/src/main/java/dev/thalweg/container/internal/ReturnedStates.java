@@ -102,6 +102,13 @@ public class ReturnedStates {
         listening(container.store.isOnDevice());
     }
 
+    /** Notes that the listener has received work. Without a store or a watcher, it need not dismiss that, so no tab keeps it. */
+    public void received(ReturnedWork<Container> work) {
+        if (!watched && !container.store.isOnDevice()) {
+            work.dismiss();
+        }
+    }
+
     public Subscription watch(Listener<? super List<ReturnedWork<Container>>> watcher) {
         watched = true;
         listening(false);

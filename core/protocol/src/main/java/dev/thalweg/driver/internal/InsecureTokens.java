@@ -14,6 +14,9 @@ import java.util.List;
  * {@code dev.thalweg.jvm.TokenIssuer}.
  */
 public final class InsecureTokens {
+    /** The claim that the user's id is random, so that the name tells whose a store is. */
+    public static final String RANDOM_ID = "randomUserId";
+
     private static final int LIFETIME_SECONDS = 3600;
 
     private final byte[] key;

@@ -26,6 +26,11 @@ public interface StoreUser {
         return true;
     }
 
+    /** Returns whether an opening fails if it cannot apply a stored edit. Otherwise that edit becomes an unsent one. */
+    default boolean needsAllEdits() {
+        return false;
+    }
+
     /** Returns the owner to record, or null while the user is unknown. */
     default @Nullable JsonObject owner() {
         return null;

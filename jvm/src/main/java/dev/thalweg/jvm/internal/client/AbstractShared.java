@@ -161,6 +161,13 @@ public abstract class AbstractShared<T> implements Shared<T> {
     /** Releases what this uses. */
     public abstract void release();
 
+    /**
+     * Called after {@link #release} once the application has closed this, also if an error has come first.
+     *
+     * @param told whether this call of {@link #close} tells it of lost edits
+     */
+    void left(boolean told) {}
+
     public final String name() {
         return name;
     }
@@ -290,7 +297,9 @@ public abstract class AbstractShared<T> implements Shared<T> {
     }
 
     private void startClosing(boolean throwsLoss) {
-        if (!closing && !ended) {
+        if (ended) {
+            left(false);
+        } else if (!closing) {
             closing = true;
             silent = !throwsLoss;
             flush(() -> end(null));
@@ -310,6 +319,9 @@ public abstract class AbstractShared<T> implements Shared<T> {
         untold.set(silent ? null : loss);
         ended = true;
         release();
+        if (closing && reason == null) {
+            left(!silent);
+        }
         followers.cancelAll();
         Failure failure = reason != null ? reason : loss != null ? loss : wasClosed();
         for (PendingAnswer<?> answer : List.copyOf(pending)) {

@@ -12,6 +12,7 @@ import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.internal.AllTenants;
 import dev.thalweg.jvm.internal.LocalFirstService;
+import dev.thalweg.jvm.internal.platform.Keeper;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.Client;
@@ -55,6 +56,11 @@ public record ClientSettings(ServiceEndpoint endpoint, TokenProvider tokens, Cha
     /** Returns a copy whose provider can deliver tokens on any thread. */
     public ClientSettings deliveringTokensOn(Executor loop) {
         return new ClientSettings(endpoint, new LoopTokens(tokens, loop), types, client, summaries, service);
+    }
+
+    /** Returns a copy with the tokens for one opening of a document. */
+    public ClientSettings keptBy(Keeper keeper) {
+        return new ClientSettings(endpoint, keeper.tokens(tokens), types, client, summaries, service);
     }
 
     /** Returns a copy for another service without a URL. */

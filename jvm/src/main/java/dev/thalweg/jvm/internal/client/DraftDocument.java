@@ -3,6 +3,7 @@ package dev.thalweg.jvm.internal.client;
 import dev.thalweg.container.internal.versions.OpenDraft;
 import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.internal.platform.ClientThread;
+import dev.thalweg.jvm.internal.platform.Keeper;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.schema.DocumentType;
@@ -17,8 +18,9 @@ final class DraftDocument<T> extends ContainerDocument<T> implements Draft<T> {
     /* Lets the calls of close() continue that wait for the end of a merge. */
     private final List<Runnable> closing = new ArrayList<>();
 
-    DraftDocument(ClientThread platform, OpenDraft copy, DocumentType<T> type, Runnable onEnd) {
-        super(platform, copy.container(), null, type, onEnd);
+    DraftDocument(ClientThread platform, OpenDraft copy, Keeper.OfContainer keeper, DocumentType<T> type,
+            Runnable onEnd) {
+        super(platform, copy.container(), keeper, type, onEnd);
         this.copy = copy;
     }
 
@@ -40,6 +42,7 @@ final class DraftDocument<T> extends ContainerDocument<T> implements Draft<T> {
                 answer.succeeded(sequenceNumber);
                 releaseClosing();
                 end(null);
+                left(true);
             }
 
             @Override

@@ -16,6 +16,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.jvm.internal.platform.ClientThread;
+import dev.thalweg.jvm.internal.platform.Keeper;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SyncedDocument<T, C> extends AbstractDocument<T> {
     private final LocalContents<T, C> contents;
+    private final Keeper.OfReplica keeper;
     private final @Nullable StoredDocument<C> stored;
     private final OpenDocument<C> open;
     private final Link session;
@@ -77,11 +79,12 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
 
     /** @param stored null for a document in memory */
     SyncedDocument(ClientThread platform, DocumentUrl url, ClientSettings settings, LocalContents<T, C> contents,
-            @Nullable StoredDocument<C> stored, Runnable onEnd) {
-        super(platform, url.documentId(), contents.value(), onEnd);
+            Keeper.OfReplica keeper, @Nullable StoredDocument<C> stored, Runnable onEnd) {
+        super(platform, url.documentId(), contents.value(), keeper, onEnd);
         this.contents = contents;
+        this.keeper = keeper;
         this.stored = stored;
-        tokens = new Tickets(settings.tokens());
+        tokens = new Tickets(keeper.tokens(settings.tokens()));
         Link.Transport transport;
         if (settings.service() instanceof LocalFirstService service) {
             tokens.user = service.userName();
@@ -106,6 +109,7 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
      */
     void start(Outcome<SharedDocument<T>> outcome) {
         opening = outcome;
+        keeper.follow(() -> stored == null ? open.isDirty() : !ended() && stored.loss() != null);
         open.attachStore();
         session.start();
         if (open.isAvailable()) {
@@ -237,6 +241,7 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
     }
 
     private void edited() {
+        keeper.edited();
         open.edited();
         changed();
     }
@@ -334,9 +339,7 @@ final class SyncedDocument<T, C> extends AbstractDocument<T> {
     @Override
     public void release() {
         session.dispose(Failure.permanent(0, name() + " was closed"));
-        if (stored != null) {
-            stored.close(() -> {});
-        }
+        keeper.release();
     }
 
     /** Under the client's own key in a namespace: {@code {"name": …, "value": …}}. */

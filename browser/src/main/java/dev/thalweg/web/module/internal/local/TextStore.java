@@ -23,11 +23,11 @@ import org.teavm.jso.JSObject;
 /** A local-first document that is stored in a database of the browser, or in a folder of Node.js. */
 public final class TextStore<C> {
     /** The document. */
-    final StoredDocument<C> text;
+    public final StoredDocument<C> text;
     /** Describes damage to the file, if there is any. */
     final @Nullable Failure damage;
     /** Must be called after each edit, in the same turn of the event loop. */
-    final Runnable edited;
+    public final Runnable edited;
     /* Releases the database or the file, and then runs a task. */
     private final Consumer<Runnable> release;
     private final List<Runnable> waiting = new ArrayList<>();
@@ -49,26 +49,7 @@ public final class TextStore<C> {
     static <C> void read(JSObject openFile, String name, StoreUser user, DocumentUrl url, boolean adopt,
             Replica<C> replica, Outcome<TextStore<C>> outcome) {
         if (hasDatabases()) {
-            // A browser that blocks site data must not keep its user from working online.
-            Outcome<DatabaseStore> blocked = new Outcome<>() {
-                @Override
-                public void succeeded(DatabaseStore never) {}
-
-                @Override
-                public void failed(Failure failure) {
-                    StoredDocument.open(DeviceStore.unusable(name, new BrowserIds(), failure), url, adopt, replica,
-                            new BrowserTimers(), Outcome.then(outcome,
-                                    text -> outcome.succeeded(new TextStore<>(text, null, () -> {}, Runnable::run))));
-                }
-            };
-            DatabaseStore.open(name, Outcome.then(blocked, store -> StoredDocument.open(store, user, url, adopt,
-                    replica, new BrowserTimers(), Outcome.then(releasing(store::close, outcome), text -> {
-                        store.watch(text);
-                        outcome.succeeded(new TextStore<>(text, null, store::edited, then -> {
-                            store.close();
-                            then.run();
-                        }));
-                    }))));
+            readDatabase(name, user, url, adopt, replica, outcome);
             return;
         }
         FolderStore.call(openFile, Js.out(name), Js.out(url.documentId()), Outcome.then(outcome, file -> {
@@ -81,8 +62,33 @@ public final class TextStore<C> {
         }));
     }
 
+    /** Does the same in a browser. */
+    public static <C> void readDatabase(String name, StoreUser user, DocumentUrl url, boolean adopt,
+            Replica<C> replica, Outcome<TextStore<C>> outcome) {
+        // A browser that blocks site data must not keep its user from working online.
+        Outcome<DatabaseStore> blocked = new Outcome<>() {
+            @Override
+            public void succeeded(DatabaseStore never) {}
+
+            @Override
+            public void failed(Failure failure) {
+                StoredDocument.open(DeviceStore.unusable(name, new BrowserIds(), failure), url, adopt, replica,
+                        new BrowserTimers(), Outcome.then(outcome,
+                                text -> outcome.succeeded(new TextStore<>(text, null, () -> {}, Runnable::run))));
+            }
+        };
+        DatabaseStore.open(name, Outcome.then(blocked, store -> StoredDocument.open(store, user, url, adopt,
+                replica, new BrowserTimers(), Outcome.then(releasing(store::close, outcome), text -> {
+                    store.watch(text);
+                    outcome.succeeded(new TextStore<>(text, null, store::edited, then -> {
+                        store.close();
+                        then.run();
+                    }));
+                }))));
+    }
+
     /** Makes a last attempt to store all edits, and releases the database or the file. Call it once. */
-    void close() {
+    public void close() {
         text.close(() -> release.accept(() -> {
             released = true;
             waiting.forEach(Runnable::run);

@@ -9,11 +9,15 @@ import dev.thalweg.driver.internal.DocumentUrl;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.replication.internal.StoreUser;
+import dev.thalweg.web.module.internal.ClientUser;
+import dev.thalweg.web.module.internal.DocumentUser;
 import dev.thalweg.web.module.internal.JsClient;
 import dev.thalweg.web.module.internal.JsContainer;
 import dev.thalweg.web.module.internal.JsDraft;
+import dev.thalweg.web.module.internal.RunningUploads;
 import dev.thalweg.web.module.internal.js.Errors;
 import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.JsPromises;
@@ -21,7 +25,6 @@ import dev.thalweg.web.module.internal.js.Plain;
 import dev.thalweg.web.module.internal.local.TextStore;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +38,7 @@ import org.teavm.jso.JSObject;
  * whichever kinds of documents it keeps there.
  */
 public final class JsStore {
-    private final StoredContainer stored;
+    public final StoredContainer stored;
     private final List<Outcome<Boolean>> closing = new ArrayList<>();
     private boolean released;
     private @Nullable Failure damage;
@@ -44,9 +47,8 @@ public final class JsStore {
     /* The name of the lock that tells other tabs of an upload, or null. */
     private @Nullable String uploadLock;
 
-    private JsStore(StoredContainer stored, @Nullable Failure damage) {
+    private JsStore(StoredContainer stored) {
         this.stored = stored;
-        this.damage = damage;
     }
 
     @JSFunctor
@@ -76,45 +78,76 @@ public final class JsStore {
 
     /** Opens a document; see {@link StoredContainer#open}. */
     public static void open(String name, StoreUser user, DocumentUrl url, ContainerServices services,
-            ContainerSchema schema,
-            Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
-        // The second argument releases the store, and then runs a task.
-        BiConsumer<DeviceStore, Consumer<Runnable>> open = (store, release) -> StoredContainer.open(store, user, url,
-                services, schema, online,
-                Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome), stored -> {
-                    JsStore opened = new JsStore(stored, store instanceof FolderStore file ? file.takeDamage() : null);
-                    if (store instanceof DatabaseStore database) {
-                        String key = DeviceStore.key("doc", url.endpoint().tenant(), url.documentId());
-                        opened.typed = database.prefix + "typed/" + key + "/";
-                        opened.uploadLock = database.prefix + JsDraft.LOCK + key;
-                    }
-                    stored.whenClosed(() -> release.accept(opened::released));
-                    outcome.succeeded(opened);
-                }));
-        Outcome<Boolean> withoutStore = new Outcome<>() {
-            @Override
-            public void succeeded(Boolean never) {}
-
-            @Override
-            public void failed(Failure failure) {
-                warn("the store " + name + " cannot be opened: " + failure.message());
-                open.accept(DeviceStore.unusable(name, services.ids(), failure), Runnable::run);
-            }
-        };
+            ContainerSchema schema, Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
+        Opening opening = new Opening(name, user, url, services, schema, online, outcome);
         if (TextStore.hasDatabases()) {
-            DatabaseStore.open(name, Outcome.then(withoutStore, store -> open.accept(store, then -> {
+            opening.inDatabase();
+        } else {
+            opening.inFolder();
+        }
+    }
+
+    /** One opening. If its store fails, the document continues without it. */
+    public static final class Opening implements Outcome<Boolean> {
+        private final String name;
+        private final StoreUser user;
+        private final DocumentUrl url;
+        private final ContainerServices services;
+        private final ContainerSchema schema;
+        private final Consumer<Outcome<Container>> online;
+        private final Outcome<JsStore> outcome;
+
+        public Opening(String name, StoreUser user, DocumentUrl url, ContainerServices services,
+                ContainerSchema schema, Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
+            this.name = name;
+            this.user = user;
+            this.url = url;
+            this.services = services;
+            this.schema = schema;
+            this.online = online;
+            this.outcome = outcome;
+        }
+
+        public void inDatabase() {
+            DatabaseStore.open(name, Outcome.then(this, store -> open(store, then -> {
                 store.close();
                 then.run();
+            }, opened -> {
+                String key = DeviceStore.key("doc", url.endpoint().tenant(), url.documentId());
+                opened.typed = store.prefix + "typed/" + key + "/";
+                opened.uploadLock = store.prefix + JsDraft.LOCK + key;
             })));
-            return;
         }
-        FolderStore.call(openFile(localModule()), Js.out(name), Js.out(url.documentId()),
-                Outcome.then(withoutStore, file -> {
-                    Consumer<Runnable> release = then -> FolderStore.call(Js.member(file, "close"), file, file,
-                            DeviceStore.always(then));
-                    FolderStore.of(file, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), withoutStore),
-                            store -> open.accept(store, release)));
-                }));
+
+        private void inFolder() {
+            FolderStore.call(openFile(localModule()), Js.out(name), Js.out(url.documentId()),
+                    Outcome.then(this, file -> {
+                        Consumer<Runnable> release = then -> FolderStore.call(Js.member(file, "close"), file, file,
+                                DeviceStore.always(then));
+                        FolderStore.of(file, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), this),
+                                store -> open(store, release, opened -> opened.damage = store.takeDamage())));
+                    }));
+        }
+
+        @Override
+        public void succeeded(Boolean never) {}
+
+        @Override
+        public void failed(Failure failure) {
+            warn("the store " + name + " cannot be opened: " + failure.message());
+            open(DeviceStore.unusable(name, services.ids(), failure), Runnable::run, opened -> {});
+        }
+
+        /** @param release releases the store, and then runs a task */
+        private void open(DeviceStore store, Consumer<Runnable> release, Consumer<JsStore> complete) {
+            StoredContainer.open(store, user, url, services, schema, online,
+                    Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome), stored -> {
+                        JsStore opened = new JsStore(stored);
+                        complete.accept(opened);
+                        stored.whenClosed(() -> release.accept(opened::released));
+                        outcome.succeeded(opened);
+                    }));
+        }
     }
 
     private void released() {
@@ -142,18 +175,25 @@ public final class JsStore {
 
     /** Lets {@code stores/unsent.ts} read the options of a client, the unsent streams of a database, and its user. */
     public static void offerListing(JsClient client, JSObject options, String tenant) {
-        offerListing(client, options, tenant, (name, onlyOwn) -> JsPromises.<List<String>>start(Js.undefined(),
-                outcome -> listUnsent(name, onlyOwn ? client.knownUser(tenant, name) : StoreUser.ANY, outcome),
-                streams -> Js.out(String.join("\n", streams))), name -> Js.out(client.user.owner(tenant, name)));
+        offerListing(client, options, tenant, (name, onlyOwn) -> listUnsent(name, client.user, tenant, onlyOwn),
+                name -> Js.out(client.user.owner(tenant, name)));
     }
 
-    /** See {@link DeviceStore#listUnsent}. */
-    static void listUnsent(String database, StoreUser user, Outcome<List<String>> outcome) {
-        DatabaseStore.open(database, Outcome.then(outcome, store -> store.listUnsent(user,
-                Outcome.then(TextStore.releasing(store::close, outcome), streams -> {
-                    store.close();
-                    outcome.succeeded(streams);
-                }))));
+    /**
+     * Returns a promise of the lines of {@link DeviceStore#listUnsent}.
+     *
+     * @param onlyOwn whether the streams of others are left out, once the user is known
+     */
+    static JSObject listUnsent(String database, ClientUser client, String tenant, boolean onlyOwn) {
+        DocumentUser known = client.opening(tenant, "", database, Js.undefined());
+        StoreUser user = onlyOwn && known.id() != null ? known : StoreUser.ANY;
+        return JsPromises.<List<String>>start(Js.undefined(),
+                outcome -> DatabaseStore.open(database, Outcome.then(outcome, store -> store.listUnsent(user,
+                        Outcome.then(TextStore.releasing(store::close, outcome), streams -> {
+                            store.close();
+                            outcome.succeeded(streams);
+                        })))),
+                streams -> Js.out(String.join("\n", streams)));
     }
 
     @JSBody(params = {"client", "options", "tenant", "list", "owner"}, script = """
@@ -187,21 +227,27 @@ public final class JsStore {
         if (store != null && store.typed != null) {
             tellForms(container, store.typed);
         }
-        if (store != null && store.uploadLock != null) {
-            lockDuringUploads(container, store.uploadLock);
+        if (store != null) {
+            store.lockDuring(container.uploads);
         }
     }
 
-    @JSBody(params = {"container", "name"}, script = """
-            var release;
-            container.onUploadingChanged(function(uploading) {
-              if (!uploading) return release();
-              var ended = new Promise(function(resolve) { release = resolve; });
-              if (globalThis.navigator && navigator.locks) {
-                navigator.locks.request(name, { mode: 'shared' }, function() { return ended; }).catch(function() {});
-              }
-            });""")
-    private static native void lockDuringUploads(Object container, String name);
+    /** Keeps other tabs from clearing the store while there is an upload. */
+    public void lockDuring(RunningUploads uploads) {
+        String name = uploadLock;
+        if (name != null) {
+            JSObject state = Js.object();
+            Subscription _ = uploads.listeners.add(uploading -> setLocked(state, name, uploading));
+        }
+    }
+
+    @JSBody(params = {"state", "name", "locked"}, script = """
+            if (!locked) return state.release();
+            var ended = new Promise(function(resolve) { state.release = resolve; });
+            if (globalThis.navigator && navigator.locks) {
+              navigator.locks.request(name, { mode: 'shared' }, function() { return ended; }).catch(function() {});
+            }""")
+    private static native void setLocked(JSObject state, String name, boolean locked);
 
     /* For stores/work.ts. */
     @JSBody(params = {"container", "failed"}, script = """

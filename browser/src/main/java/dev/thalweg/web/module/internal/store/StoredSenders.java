@@ -1,11 +1,12 @@
 package dev.thalweg.web.module.internal.store;
 
 import dev.thalweg.replication.internal.DeviceStore;
-import dev.thalweg.web.module.internal.JsClient;
+import dev.thalweg.web.module.internal.ClientUser;
 import dev.thalweg.web.module.internal.js.PageEvents;
 import dev.thalweg.web.module.internal.local.TextStore;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
+import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /**
@@ -17,15 +18,26 @@ public abstract class StoredSenders implements JSObject {
     /* A document that cannot be sent, such as a deferred one, must not hold up the others. */
     private static final int SENDING_MILLIS = 30_000;
 
-    /** Returns null if the client keeps no work in a browser. */
-    public static @Nullable StoredSenders of(JsClient client, @Nullable String store, String tenant) {
+    @JSFunctor
+    private interface Listing extends JSObject {
+        JSObject get(String store);
+    }
+
+    /**
+     * Returns null if the client keeps no work in a browser.
+     *
+     * @param client exports {@code openExisting}. Its containers need the members that {@link #create} uses
+     * @param shown  whether it is the npm package's, so that {@code thalweg-status} can show its work
+     */
+    public static @Nullable StoredSenders of(Object client, boolean shown, ClientUser user, @Nullable String store,
+            String tenant) {
         if (store == null ? !PageEvents.isPage() : !TextStore.hasDatabases()) {
             return null;
         }
-        StoredSenders senders = create(client, store, DeviceStore.LOG + DeviceStore.key("doc", tenant, ""),
-                SENDING_MILLIS);
+        StoredSenders senders = create(client, store, name -> JsStore.listUnsent(name, user, tenant, true),
+                DeviceStore.LOG + DeviceStore.key("doc", tenant, ""), SENDING_MILLIS);
         if (store == null) {
-            TabBacklog.install(client, tenant, senders);
+            TabBacklog.install(client, shown, user, tenant, senders);
         }
         return senders;
     }
@@ -33,9 +45,15 @@ public abstract class StoredSenders implements JSObject {
     /**
      * Runs the application's opening of a document once that is not being sent. It would lack the stored edits otherwise.
      *
-     * @param opening gets the function {@code follow}, which must be called with the promise of the container
+     * @param opening gets the function {@code follow}, which calls {@link #check} and {@link #release} for the promise of a container
      */
     public abstract void open(String id, JSObject run, JSObject opening);
+
+    /** Looks for work in the tab. Call it when an opening has ended. */
+    public abstract void check();
+
+    /** Call it when an opening has failed, or its document is closed. */
+    public abstract void release(String id);
 
     /**
      * @param again    whether the document has had a connection before, or has failed to get one
@@ -55,7 +73,7 @@ public abstract class StoredSenders implements JSObject {
      * opening would go on, and could take the records of a tab away from the application's. A sender of deferred edits reconnects
      * again and again, which must not start another round.
      */
-    @JSBody(params = {"client", "store", "prefix", "millis"}, script = """
+    @JSBody(params = {"client", "store", "list", "prefix", "millis"}, script = """
             var inUse = [], sending, begun, running, ignore = function() {};
             var senders = {inUse: inUse, check: ignore, send: function(id) {
               var control = new AbortController(), options = store ? {signal: control.signal} : {};
@@ -75,8 +93,10 @@ public abstract class StoredSenders implements JSObject {
               }).then(end, end);
               sending = [id, stop, sent];
               return sent;
+            }, release: function(id) {
+              inUse.splice(inUse.indexOf(id), 1);
             }, open: function(id, run, opening) {
-              var release = function() { inUse.splice(inUse.indexOf(id), 1); };
+              var release = function() { senders.release(id); };
               inUse.push(id);
               opening.follow = function(promise) {
                 promise.then(function(container) { container.on('closed', release); }, release);
@@ -89,7 +109,7 @@ public abstract class StoredSenders implements JSObject {
               if (running || sending && sending[0] === id || begun && !again) return;
               begun = true;
               senders.check();
-              running = store && !replaced && client[Symbol.for('thalweg.stores')]()[2](store, true).then(function(streams) {
+              running = store && !replaced && list(store).then(function(streams) {
                 return streams.split('\\n').reduce(function(before, stream) {
                   var id = stream.startsWith(prefix) && decodeURIComponent(stream.slice(prefix.length).split('/')[0]);
                   return before.then(function() { return id && !inUse.includes(id) && senders.send(id); });
@@ -97,5 +117,6 @@ public abstract class StoredSenders implements JSObject {
               }).catch(ignore).then(function() { running = false; });
             }};
             return senders;""")
-    private static native StoredSenders create(Object client, @Nullable String store, String prefix, int millis);
+    private static native StoredSenders create(Object client, @Nullable String store, Listing list, String prefix,
+            int millis);
 }

@@ -2,8 +2,8 @@ package dev.thalweg.web.module.internal.store;
 
 import dev.thalweg.container.internal.device.TabWork;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.web.module.internal.ClientUser;
 import dev.thalweg.web.module.internal.DocumentUser;
-import dev.thalweg.web.module.internal.JsClient;
 import dev.thalweg.web.module.internal.js.Js;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
@@ -27,10 +27,10 @@ final class TabBacklog {
     private TabBacklog() {}
 
     /** Lets senders look for such work. They ask for tokens only if there is some. */
-    static void install(JsClient client, String tenant, StoredSenders senders) {
-        install(client, tenant, senders, client.user.owner(tenant, "") != null, (key, id, typist, answer) -> {
+    static void install(Object client, boolean shown, ClientUser users, String tenant, StoredSenders senders) {
+        install(client, shown, tenant, senders, users.owner(tenant, "") != null, (key, id, typist, answer) -> {
             // One person can have another id in each document.
-            DocumentUser user = client.userOf(tenant, id, null);
+            DocumentUser user = users.opening(tenant, id, null, Js.undefined());
             user.identify(() -> PageLocks.whenLeft(key, free -> {
                 JsonObject record = TabStorage.read(key);
                 JsonObject owner = TabRecord.ownerOf(record);
@@ -44,8 +44,8 @@ final class TabBacklog {
      * internal/hooks.ts describes `tab`. A sender takes the records of its document, so an entry without a key stands for them
      * meanwhile. With `userId`, the client needs no opening to begin, but lets the first one of the page go first.
      */
-    @JSBody(params = {"client", "tenant", "senders", "hasUser", "read"}, script = """
-            var name = Symbol.for('thalweg.left'), all = globalThis[name] = globalThis[name] || new Set();
+    @JSBody(params = {"client", "shown", "tenant", "senders", "hasUser", "read"}, script = """
+            var name = Symbol.for('thalweg.left'), all = shown ? globalThis[name] = globalThis[name] || new Set() : new Set();
             var records = [], attempts = new Map(), sending, latest;
             var list = function() {
               var found = latest = [], answers = [], used = globalThis[Symbol.for('thalweg.tab')] || new Set();
@@ -56,7 +56,7 @@ final class TabBacklog {
                   if (names[2] === tenant && !senders.inUse.includes(id) && !used.has(key)) {
                     all.add(tab);
                     answers.push(new Promise(function(resolve) { read(key, id, names[0], resolve); }).then(function(edits) {
-                      return edits && client.createContainer({initialObjects: {}}).then(function(empty) {
+                      return edits && Promise.resolve(shown && client.createContainer({initialObjects: {}})).then(function(empty) {
                         found.push({id: id, key: key, edits: edits, document: empty});
                       });
                     }));
@@ -90,5 +90,6 @@ final class TabBacklog {
               if (tab.checking = list() > 0) dispatchEvent(new Event('thalweg-tab'));
             }};
             if (hasUser) setTimeout(tab.check, 1000);""")
-    private static native void install(Object client, String tenant, JSObject senders, boolean hasUser, Reader read);
+    private static native void install(Object client, boolean shown, String tenant, JSObject senders, boolean hasUser,
+            Reader read);
 }

@@ -159,6 +159,16 @@ public final class TabRecord {
         setInUse(key, false);
     }
 
+    /** Returns whether the tab has this record. After its {@link #end}, that lasts until another opening takes it. */
+    public boolean isStored() {
+        return BrowserStorage.get(key) != null;
+    }
+
+    /** Deletes what this record has left at its {@link #end}. */
+    public void delete() {
+        TabStorage.write(key, null, null);
+    }
+
     private void changed() {
         if (scheduled || ended) {
             return;

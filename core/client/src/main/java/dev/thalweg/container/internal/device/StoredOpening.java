@@ -167,8 +167,22 @@ final class StoredOpening {
                     outcome.failed(failure);
                 }
             };
+            for (StoreSlot slot : slots) {
+                if (user.needsAllEdits() && withholds(slot.copy)) {
+                    opened.failed(Failure.permanent(0, "this program cannot apply the stored edits of " + documentId));
+                    return;
+                }
+            }
             DeviceStore.inTurn(slots, this::checkService, Outcome.then(opened, checked -> open(slots, online, opened)));
         });
+    }
+
+    private boolean withholds(StoredCopy copy) {
+        Replay replay = copy.batches.isEmpty() ? null : replay(copy.upTo(copy.end()));
+        if (replay != null) {
+            replay.result().container.dispose();
+        }
+        return replay != null && replay.withholds();
     }
 
     /** Checks that a slot with another address has this document: the service has moved then. */

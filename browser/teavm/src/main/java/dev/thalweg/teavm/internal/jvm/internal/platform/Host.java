@@ -1,10 +1,14 @@
 package dev.thalweg.teavm.internal.jvm.internal.platform;
 
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.driver.internal.InsecureTokens;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.internal.client.ClientSettings;
 import dev.thalweg.jvm.internal.platform.ClientThread;
+import dev.thalweg.jvm.internal.platform.Device;
 import dev.thalweg.jvm.internal.platform.Loop;
 import dev.thalweg.jvm.internal.platform.Network;
-import dev.thalweg.jvm.internal.platform.Stores;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.teavm.internal.page.ConsoleLog;
@@ -12,7 +16,7 @@ import dev.thalweg.teavm.internal.page.JdkMethods;
 import dev.thalweg.teavm.internal.page.NamedTypes;
 import dev.thalweg.teavm.internal.page.PageLoop;
 import dev.thalweg.teavm.internal.page.PageNetwork;
-import dev.thalweg.teavm.internal.page.PageStores;
+import dev.thalweg.teavm.internal.page.work.PageDevice;
 import dev.thalweg.web.platform.BrowserIds;
 import dev.thalweg.web.platform.internal.BrowserHttp;
 import java.util.List;
@@ -38,8 +42,12 @@ public final class Host {
         return new BrowserIds();
     }
 
-    public static Stores stores(ClientThread thread) {
-        return new PageStores();
+    public static Device device(ClientThread thread, ClientSettings settings) {
+        return new PageDevice(settings);
+    }
+
+    public static JsonObject claimsOfRandomUser() {
+        return JsonObject.of(InsecureTokens.RANDOM_ID, JsonValue.of(true));
     }
 
     public static System.Logger log(String name) {
