@@ -82,7 +82,8 @@ class BackendTest {
         try (BrowserContext device = site.device()) {
             CommandedPage commanded = CommandedPage.open(site, device, BASE);
             Page page = commanded.tab().page();
-            page.evaluate("""
+            page.evaluate(
+                    """
                     globalThis.events = [];
                     ["thalweg-pause", "thalweg-resume"].forEach(type => addEventListener(type, () => events.push(type)))""");
             for (JsonValue value : steps.values()) {
@@ -193,7 +194,8 @@ class BackendTest {
             other.start();
             try {
                 String url = "http://localhost:" + other.getAddress().getPort() + "/thalweg";
-                assertThat(token(page.ask("token", "url", url, "authorization", "Bearer a"))).isEqualTo("Bearer a null");
+                assertThat(token(page.ask("token", "url", url, "authorization", "Bearer a")))
+                        .isEqualTo("Bearer a null");
                 assertThat(token(page.ask("token", "url", url, "credentials", ""))).isEqualTo("null session=ada");
                 JsonObject failure = page.failure("token", "url", url, "authorization", "");
                 assertThat(failure.get("retryable")).isEqualTo(TRUE);

@@ -77,7 +77,6 @@ public final class Commands {
             });
             case "copy" ->
                     client.versions(id).thenCompose(versions -> client.copy(id, versions.getFirst().id(), "copy"));
-            case "duplicate" -> client.duplicate(id, "duplicate", TYPE, _ -> {});
             case "connect" -> now(document::connect);
             case "disconnect" -> now(document::disconnect);
             case "stored" -> document.stored();

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /** A program that knows only maps keeps the other data structures of a document intact. */
 class UnknownTypesTest {
-    private static final List<MarkedEdit> EDITS = MarkedEdit.ALL;
+    static final List<MarkedEdit> EDITS = MarkedEdit.ALL;
     private static final ChannelTypes ALL = ChannelTypes.of(DataTypes.all().toArray(ChannelType<?>[]::new));
     private static final ChannelTypes MAPS = ChannelTypes.of(SharedMap.TYPE);
     private static final ContainerSchema SMALL = ContainerSchema.builder()
