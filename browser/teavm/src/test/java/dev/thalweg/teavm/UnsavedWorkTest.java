@@ -61,7 +61,8 @@ class UnsavedWorkTest {
 
         String run(String verb, String value, String store) {
             page.waitForFunction("() => globalThis.command");
-            return (String) page.evaluate("""
+            return (String) page.evaluate(
+                    """
                     words => Promise.race([command(...words),
                         new Promise((_, reject) => setTimeout(() => reject(new Error('no answer: ' + words)), 20000))])""",
                     List.of(verb, value, store));
@@ -115,7 +116,8 @@ class UnsavedWorkTest {
     }
 
     private static String saved(String document) {
-        return backend.read(document, Work.TYPE, parts -> String.join(" ", parts.map().keys().stream().sorted().toList()))
+        return backend
+                .read(document, Work.TYPE, parts -> String.join(" ", parts.map().keys().stream().sorted().toList()))
                 .join();
     }
 

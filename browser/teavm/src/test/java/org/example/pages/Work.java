@@ -115,7 +115,9 @@ public final class Work {
             case "close" -> latest.close();
             case "discard" -> latest.discardAndClose();
             case "closeClient" -> client.close();
-            case "watch" -> document.watchReturnedWork(all -> returned = all);
+            case "watch" -> {
+                var _ = document.watchReturnedWork(all -> returned = all);
+            }
             case "listen" -> document.onReturnedWork(_ -> received++);
             case "dismiss" -> returned.forEach(ReturnedWork::dismiss);
             case "newClient" -> client = ThalwegClient.at(service, LOGIN);

@@ -33,7 +33,7 @@ final class TabStorage {
               return record.version !== 2 ? text : text.slice(0, 10) + record.parts.map(function(part) {
                 return (part.split ? part : record.parts[part]).split('\\n').reduce(function(before, piece, i) {
                   var context = before.slice(-8);
-                  return before + (i % 2 ? last[context] = (last[context] | 0) + +piece : piece);
+                  return before + (i % 2 ? last[context] = (last[context] | 0) + Number(piece) : piece);
                 });
               }).join('},{').slice(1);
             } catch (e) { return ''; }""")
