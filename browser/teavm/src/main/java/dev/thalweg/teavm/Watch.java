@@ -38,7 +38,8 @@ public final class Watch {
         while (true) {
             if (sources.changed()) {
                 long started = System.nanoTime();
-                boolean built = sources.compile() instanceof Path classes && page.compile(classes);
+                Path classes = sources.compile();
+                boolean built = classes != null && page.compile(classes);
                 IO.println(built ? "Built " + output.resolve(PageCompiler.FILE) + " in "
                         + Duration.ofNanos(System.nanoTime() - started).toMillis() + " ms. Reload the page."
                         : "The page was not built.");

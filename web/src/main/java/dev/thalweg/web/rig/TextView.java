@@ -27,7 +27,6 @@ final class TextView {
     private static final String SIGNAL = "cursor";
     private static final int MAX_LENGTH = 2_000;
 
-    private final DemoModel model;
     private final Container container;
     private final String name;
     private final SharedString string;
@@ -52,7 +51,6 @@ final class TextView {
     }
 
     TextView(DemoModel model, Container container, String name, SharedString string) {
-        this.model = model;
         this.container = container;
         this.name = name;
         this.string = string;

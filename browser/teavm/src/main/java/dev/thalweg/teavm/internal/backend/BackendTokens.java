@@ -38,8 +38,10 @@ public record BackendTokens(Routes routes, String language) implements TokenProv
     private void deliver(JsonObject body, String tenant, Outcome<String> outcome) {
         if (!(body.get("token") instanceof JsonString token)) {
             outcome.failed(Failure.temporary(0, routes.base() + "token did not respond with a token"));
-        } else if (Tokens.claims(token.value()) instanceof JsonObject claims
-                && claims.get("tenantId") instanceof JsonString named && !named.value().equals(tenant)) {
+            return;
+        }
+        JsonObject claims = Tokens.claims(token.value());
+        if (claims != null && claims.get("tenantId") instanceof JsonString named && !named.value().equals(tenant)) {
             // The service would refuse it with 403, after which a store hands its edits over.
             outcome.failed(Failure.permanent(401, "the user is not logged in to the tenant " + tenant));
         } else {

@@ -40,13 +40,19 @@ final class ClassLiterals implements ClassHolderTransformer {
             List<Instruction> all = Code.instructions(method);
             if (application || all.stream().anyMatch(ClassLiterals::derives)) {
                 for (Instruction instruction : all) {
-                    if (instruction instanceof ClassConstantInstruction literal
-                            && load(literal.getConstant()) instanceof Class<?> values
-                            && shapes.write(values, context) instanceof MethodReference enter) {
-                        literal.insertPrevious(Code.call(enter, literal));
+                    if (instruction instanceof ClassConstantInstruction literal) {
+                        describe(literal, context);
                     }
                 }
             }
+        }
+    }
+
+    private void describe(ClassConstantInstruction literal, ClassHolderTransformerContext context) {
+        Class<?> values = load(literal.getConstant());
+        MethodReference enter = values == null ? null : shapes.write(values, context);
+        if (enter != null) {
+            literal.insertPrevious(Code.call(enter, literal));
         }
     }
 

@@ -35,7 +35,8 @@ final class GuardedCalls implements ClassHolderTransformer {
 
     private static void guard(Instruction instruction) {
         if (instruction instanceof InvokeInstruction call && !call.getBasicBlock().getTryCatchBlocks().isEmpty()
-                && GUARDS.get(call.getMethod()) instanceof MethodReference guard) {
+                && GUARDS.containsKey(call.getMethod())) {
+            MethodReference guard = GUARDS.get(call.getMethod());
             call.replace(
                     Code.call(guard, call, Stream.concat(Stream.of(call.getInstance()), call.getArguments().stream())
                             .toArray(Variable[]::new)));

@@ -27,7 +27,8 @@ final class MissingMethods implements ClassHolderTransformer {
 
     @Override
     public void transformClass(ClassHolder type, ClassHolderTransformerContext context) {
-        if (NAMES.get(type.getName()) instanceof Set<String> names) {
+        Set<String> names = NAMES.get(type.getName());
+        if (names != null) {
             Stream.of(JdkMethods.class.getMethods()).filter(body -> names.contains(body.getName()))
                     .sorted(Comparator.comparing(Method::getName)).forEach(body -> add(type, body, context));
         }

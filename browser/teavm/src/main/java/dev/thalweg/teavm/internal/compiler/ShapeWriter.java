@@ -51,7 +51,8 @@ final class ShapeWriter {
         ValueEmitter self = code.constant(values);
         code.when(code.invoke(Shapes.class, "has", boolean.class, self).isTrue()).thenDo(code::exit);
         for (Class<?> other : describe(values, owner, code, context)) {
-            if (write(other, context) instanceof MethodReference next) {
+            MethodReference next = write(other, context);
+            if (next != null) {
                 code.invoke(next);
             }
         }
@@ -79,20 +80,23 @@ final class ShapeWriter {
             return List.of();
         }
         List<Class<?>> others = new ArrayList<>();
-        if (shape.leaf() instanceof Leaf<?> leaf) {
+        Leaf<?> leaf = shape.leaf();
+        ClassShape.Fields record = shape.record();
+        List<Class<?>> variants = shape.variants();
+        if (leaf != null) {
             code.invoke(Shapes.class, "leaf", self,
                     code.invoke(Leaves.class, "of" + leaf.values().getSimpleName(), Leaf.class));
-        } else if (shape.record() instanceof ClassShape.Fields record) {
+        } else if (record != null) {
             addAccess(owner, values, context);
             code.invoke(Shapes.class, "record", self, code.constant(shape.name()), code.constant(shape.scope()),
                     array(code, record.components().stream().map(each -> component(code, each, others)).toList()),
                     construct(code, owner.getName(), List.of(), List.of(), ValueType.parse(ClassShape.Access.class)));
-        } else if (shape.variants() instanceof List<Class<?>> variants) {
+        } else if (variants != null) {
             others.addAll(variants);
             code.invoke(Shapes.class, "union", self, code.constant(shape.name()), code.constant(shape.scope()),
                     array(code, variants.stream().map(code::constant).toList()));
         }
-        return others;
+        return List.copyOf(others);
     }
 
     private static ValueEmitter component(ProgramEmitter code, ClassShape.Component component, List<Class<?>> others) {
@@ -103,7 +107,8 @@ final class ShapeWriter {
     }
 
     private static ValueEmitter use(ProgramEmitter code, ClassShape.Use use, List<Class<?>> others) {
-        if (use.plain() instanceof Class<?> plain) {
+        Class<?> plain = use.plain();
+        if (plain != null) {
             others.add(plain);
         }
         return code.invoke(Shapes.class, "use", Object.class,

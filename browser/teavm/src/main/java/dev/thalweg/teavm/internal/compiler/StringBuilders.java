@@ -94,7 +94,8 @@ final class StringBuilders implements ClassHolderTransformer {
         create.exit();
 
         MethodDescriptor toString = new MethodDescriptor("toString", STRING);
-        if (builder.getMethod(toString) instanceof MethodHolder bridge) {
+        MethodHolder bridge = builder.getMethod(toString);
+        if (bridge != null) {
             builder.removeMethod(bridge);
         }
         ProgramEmitter text = Code.addMethod(builder, false, context, toString.getName(), STRING);

@@ -10,12 +10,14 @@ public final class Checks {
      */
     public static int divide(int a, int b) {
         requireDivisor(b != 0);
-        return b == -1 ? -a : a / (b == 0 || b == -1 ? 1 : b);
+        int quotient = a / (b == 0 || b == -1 ? 1 : b);
+        return b == -1 ? -quotient : quotient;
     }
 
     public static long divide(long a, long b) {
         requireDivisor(b != 0);
-        return b == -1 ? -a : a / (b == 0 || b == -1 ? 1 : b);
+        long quotient = a / (b == 0 || b == -1 ? 1 : b);
+        return b == -1 ? -quotient : quotient;
     }
 
     public static int modulo(int a, int b) {

@@ -16,6 +16,7 @@ import org.teavm.jso.JSObject;
  * {@code finally} blocks, and only JavaScript can catch it. It may have struck in the middle of any change, so all clients
  * are closed afterwards.
  */
+@SuppressWarnings("StaticAssignmentOfThrowable") // It only carries the exception past JavaScript.
 public final class Traps {
     private static final Listeners<Failure> CLIENTS = new Listeners<>();
     /* One function for all calls, because creating it costs much more than calling it. */

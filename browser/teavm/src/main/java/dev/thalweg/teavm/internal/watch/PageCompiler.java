@@ -149,7 +149,8 @@ public final class PageCompiler {
             if (findResource(name.replace('.', '/') + ".class") == null) {
                 return super.loadClass(name, resolve);
             }
-            return findLoadedClass(name) instanceof Class<?> loaded ? loaded : findClass(name);
+            Class<?> loaded = findLoadedClass(name);
+            return loaded != null ? loaded : findClass(name);
         }
     }
 }

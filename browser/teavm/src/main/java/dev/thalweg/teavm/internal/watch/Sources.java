@@ -56,13 +56,15 @@ public final class Sources {
 
     /* Unlike Files.walk, this does not fail while an editor replaces a file. Editors hide their own files. */
     private static Stream<File> javaFiles(File start) {
-        return start.listFiles() instanceof File[] children
+        File[] children = start.listFiles();
+        return children != null
                 ? Stream.of(children).filter(child -> !child.isHidden()).flatMap(Sources::javaFiles)
                 : start.getName().endsWith(".java") ? Stream.of(start) : Stream.empty();
     }
 
     private static void delete(File file) {
-        if (file.listFiles() instanceof File[] children) {
+        File[] children = file.listFiles();
+        if (children != null) {
             Stream.of(children).forEach(Sources::delete);
         }
         var _ = file.delete();
