@@ -28,7 +28,7 @@ public final class Internal {
      * @param type the parts that the document lacks are added
      */
     public static <T> CompletableFuture<SharedDocument<T>> open(ThalwegClient client, String id, DocumentType<T> type) {
-        return client.documents.open(locate(client, id), type, created -> {}, null);
+        return client.documents.open(locate(client, id), type, created -> {});
     }
 
     /**

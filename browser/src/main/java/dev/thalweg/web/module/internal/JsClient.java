@@ -83,7 +83,8 @@ public final class JsClient {
         client = client(Js.optionalText(Js.member(options, "mode"), "mode"));
         summaries = Js.member(options, "summaries");
         defaultStore = Js.optionalText(Js.member(options, "store"), "store");
-        senders = StoredSenders.of(this, true, user, defaultStore, ServiceOptions.tenant(options));
+        senders = defaultStore == null ? StoredSenders.ofTab(this, true, user, ServiceOptions.tenant(options))
+                : StoredSenders.ofStore(this, user, defaultStore, ServiceOptions.tenant(options));
         memory = null;
         opened = container -> {};
         JsStore.offerListing(this, options, ServiceOptions.tenant(options));

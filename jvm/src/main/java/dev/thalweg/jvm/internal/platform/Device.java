@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Device {
     /** @param url has an empty id if the service is to choose one */
-    Keeper.OfContainer forContainer(DocumentUrl url, @Nullable Path store);
+    Keeper.OfContainer forContainer(DocumentUrl url);
+
+    /** A method of its own, so that a page contains only the code for tabs or for stores if it needs no more. */
+    Keeper.OfContainer forContainer(DocumentUrl url, Path store);
 
     Keeper.OfReplica forReplica(DocumentUrl url, @Nullable Path store);
 

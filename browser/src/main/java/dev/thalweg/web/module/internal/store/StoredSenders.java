@@ -2,6 +2,7 @@ package dev.thalweg.web.module.internal.store;
 
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.web.module.internal.ClientUser;
+import dev.thalweg.web.module.internal.js.Js;
 import dev.thalweg.web.module.internal.js.PageEvents;
 import dev.thalweg.web.module.internal.local.TextStore;
 import org.jspecify.annotations.Nullable;
@@ -24,21 +25,27 @@ public abstract class StoredSenders implements JSObject {
     }
 
     /**
-     * Returns null if the client keeps no work in a browser.
+     * Returns the senders of a store, or null if that is no database.
      *
      * @param client exports {@code openExisting}. Its containers need the members that {@link #create} uses
-     * @param shown  whether it is the npm package's, so that {@code thalweg-status} can show its work
      */
-    public static @Nullable StoredSenders of(Object client, boolean shown, ClientUser user, @Nullable String store,
-            String tenant) {
-        if (store == null ? !PageEvents.isPage() : !TextStore.hasDatabases()) {
+    public static @Nullable StoredSenders ofStore(Object client, ClientUser user, String store, String tenant) {
+        return !TextStore.hasDatabases() ? null
+                : create(client, store, name -> JsStore.listUnsent(name, user, tenant, true),
+                        DeviceStore.LOG + DeviceStore.key("doc", tenant, ""), SENDING_MILLIS);
+    }
+
+    /**
+     * Returns those of the tab, or null outside of pages.
+     *
+     * @param shown whether the client is the npm package's, so that {@code thalweg-status} can show its work
+     */
+    public static @Nullable StoredSenders ofTab(Object client, boolean shown, ClientUser user, String tenant) {
+        if (!PageEvents.isPage()) {
             return null;
         }
-        StoredSenders senders = create(client, store, name -> JsStore.listUnsent(name, user, tenant, true),
-                DeviceStore.LOG + DeviceStore.key("doc", tenant, ""), SENDING_MILLIS);
-        if (store == null) {
-            TabBacklog.install(client, shown, user, tenant, senders);
-        }
+        StoredSenders senders = create(client, null, name -> Js.undefined(), "", SENDING_MILLIS);
+        TabBacklog.install(client, shown, user, tenant, senders);
         return senders;
     }
 

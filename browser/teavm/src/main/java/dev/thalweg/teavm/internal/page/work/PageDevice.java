@@ -25,8 +25,8 @@ public final class PageDevice implements Device {
     /** Whether the service ends with the page, so that no work is worth a record in the tab or a question. */
     final boolean inMemory;
 
-    /* By the names of the stores that the client has opened, and under null for the tab. */
-    private final Map<@Nullable String, Senders> senders = new HashMap<>();
+    /** By the names of the stores that the client has opened, and under null for the tab. */
+    final Map<@Nullable String, Senders> senders = new HashMap<>();
 
     public PageDevice(ClientSettings settings) {
         this.settings = settings;
@@ -35,8 +35,13 @@ public final class PageDevice implements Device {
     }
 
     @Override
-    public Keeper.OfContainer forContainer(DocumentUrl url, @Nullable Path store) {
-        return new ContainerKeeper(this, url, store == null ? null : store.toString(), Js.undefined());
+    public Keeper.OfContainer forContainer(DocumentUrl url) {
+        return new TabKeeper(this, url, Js.undefined());
+    }
+
+    @Override
+    public Keeper.OfContainer forContainer(DocumentUrl url, Path store) {
+        return new StoreKeeper(this, url, store.toString(), Js.undefined());
     }
 
     @Override
@@ -44,15 +49,8 @@ public final class PageDevice implements Device {
         return new ReplicaKeeper(this, url, store == null ? null : store.toString());
     }
 
-    /** Returns what sends the work of a store or of the tab. */
-    Senders senders(@Nullable String store) {
-        return senders.computeIfAbsent(store, name -> new Senders(this, name));
-    }
-
     /** Called when a document of the application has connected. */
     void connected(String id, boolean again) {
-        // Other pages of the application may have no store.
-        var _ = senders(null);
         senders.values().forEach(each -> each.connected(id, again));
     }
 

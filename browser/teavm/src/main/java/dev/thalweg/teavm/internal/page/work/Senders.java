@@ -17,6 +17,7 @@ import dev.thalweg.web.module.internal.js.JsListeners;
 import dev.thalweg.web.module.internal.js.JsPromises;
 import dev.thalweg.web.module.internal.store.JsStore;
 import dev.thalweg.web.module.internal.store.StoredSenders;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSExport;
@@ -29,17 +30,23 @@ final class Senders {
     private static final ContainerSchema ANY_PARTS = ContainerSchema.builder().build();
 
     private final PageDevice device;
-    private final @Nullable String store;
+    private final BiFunction<DocumentUrl, JSObject, ContainerKeeper> keepers;
     /* Null in a worker, which has no tab, and for a service without a URL, which has no tenant. */
     private final @Nullable StoredSenders script;
     private @Nullable Sent sent;
     private boolean closed;
 
-    Senders(PageDevice device, @Nullable String store) {
+    /** @param keepers creates one for a document and the script's options */
+    Senders(PageDevice device, Script script, BiFunction<DocumentUrl, JSObject, ContainerKeeper> keepers) {
         this.device = device;
-        this.store = store;
-        script = device.settings.service() != null ? null
-                : StoredSenders.of(this, false, device.user, store, device.settings.endpoint().tenant());
+        this.keepers = keepers;
+        this.script = device.settings.service() != null ? null
+                : script.create(this, device.settings.endpoint().tenant());
+    }
+
+    interface Script {
+        @Nullable
+        StoredSenders create(Senders client, String tenant);
     }
 
     /** Runs an opening of the application once its document is not being sent. Returns the task for the document's end. */
@@ -88,7 +95,7 @@ final class Senders {
                 return;
             }
             DocumentUrl url = new DocumentUrl(device.settings.endpoint(), id);
-            ContainerKeeper keeper = new ContainerKeeper(device, url, store, options);
+            ContainerKeeper keeper = keepers.apply(url, options);
             ContainerServices services = device.settings.keptBy(keeper).services(device.platform, url.endpoint());
             keeper.open(url, services, ANY_PARTS, loaded -> Container.load(services, id, ANY_PARTS, loaded),
                     Outcome.then(outcome, container -> {
