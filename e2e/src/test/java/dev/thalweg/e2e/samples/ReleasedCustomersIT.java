@@ -114,9 +114,7 @@ class ReleasedCustomersIT {
             assertThat(ada.request().get(ada.url()).text()).contains("<b>rivers and canals</b>",
                     "<li>Pays monthly in arrears</li>");
 
-            ada.navigate(address);
-            ada.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))",
-                    Files.readString(ReleasedSample.DATA.resolve("7fbaaf8b/browser/session-storage.json")));
+            restoreTab(ada, address, ReleasedSample.DATA.resolve("7fbaaf8b/browser/session-storage.json"));
             ada.navigate(address + "customers/1");
             assertThat(ada.locator("main")).containsText("Mina Patel junior, on Fridays");
             ada.navigate("about:blank");
@@ -170,9 +168,7 @@ class ReleasedCustomersIT {
             Page ada = logIn(address);
             assertThat(ada.locator("output[name=contractEnd]")).hasText("2031-06-30");
 
-            ada.navigate(address);
-            ada.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))",
-                    Files.readString(ReleasedSample.DATA.resolve("4bc8fcc7/browser/session-storage.json")));
+            restoreTab(ada, address, ReleasedSample.DATA.resolve("4bc8fcc7/browser/session-storage.json"));
             // The page that has stored these values had such a button, too.
             changeBeforeBinding(ada, "document.querySelector('#customer')"
                     + ".insertAdjacentHTML('beforeend', '<button data-thalweg-save>Save all</button>')");
@@ -185,43 +181,6 @@ class ReleasedCustomersIT {
             assertThat(control(ada, "Name")).hasValue("Mina Patel");
             awaitSaved(ada);
             assertThat(ada.request().get(address).text()).contains("Aire Surveying").doesNotContain("496 0100");
-            ada.navigate("about:blank");
-        }
-    }
-
-    @Test
-    void pagesOfTheLastReleaseReadTheContentsAndTheSchemaAsJsonAndTranslateReasons(@TempDir Path folder)
-            throws Exception {
-        try (ChildProcess sample = start("4bc8fcc7", folder)) {
-            String address = sample.awaitLine("Open ");
-            Page ada = logIn(address);
-            List<String> requests = new ArrayList<>();
-            serveReleasedScripts(ada, folder);
-            ada.onRequest(request -> requests.add(request.url()));
-            ada.reload();
-            awaitSaved(ada);
-            enter(ada, "City", "Goole");
-            awaitSaved(ada);
-            assertThat(requests).anyMatch(url -> url.contains("/token?") && url.contains("contents=1"))
-                    .as("a page that can use these contents does not ask the service")
-                    .noneMatch(url -> url.contains("packed=1"));
-
-            // That is what setBackend leaves for all copies of the modules.
-            changeBeforeBinding(ada, """
-                    document.documentElement.lang = "de";
-                    globalThis[Symbol.for("thalweg.givenBackend")] =
-                        { url: `${origin}/thalweg`, fetch: (url, init) => fetch(url, init) };""");
-            ada.reload();
-            assertThat(ada.locator("#status")).hasText("Gespeichert");
-            assertThat(requests).anyMatch(url -> url.contains("/schema?") && url.contains("format=json"));
-            assertThat(control(ada, "City")).hasValue("Goole");
-            Locator email = control(ada, "Email").last();
-            email.fill("tom@avon.example");
-            email.press("Enter");
-            assertThat(email).hasAccessibleDescription("Dieser Wert wird bereits verwendet.");
-            email.fill("lee@aire.example");
-            email.press("Enter");
-            assertThat(ada.locator("#status")).hasText("Gespeichert");
             ada.navigate("about:blank");
         }
     }
@@ -274,11 +233,8 @@ class ReleasedCustomersIT {
     }
 
     private static void continueTab(Page ada, String address, Path stored) throws IOException {
-        ada.navigate(address);
-        for (String file : List.of("tab.json", "comment.json")) {
-            ada.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))",
-                    Files.readString(stored.resolve(file)));
-        }
+        restoreTab(ada, address, stored.resolve("tab.json"));
+        restoreTab(ada, address, stored.resolve("comment.json"));
         ada.navigate(address + "customers/1");
         assertThat(control(ada, "City")).hasValue("Goole");
         assertThat(control(ada, "City")).hasAccessibleDescription(Pattern.compile("changed to “Selby”"));
@@ -321,8 +277,7 @@ class ReleasedCustomersIT {
     /* The file has the claims of a token whose user has logged out. That token itself has expired. */
     private static void refuseLoggedOut(Page page, String address, Path stored, Path folder) throws Exception {
         JsonObject claims = (JsonObject) JsonValue.parse(Files.readString(stored.resolve("logged-out.json")));
-        TokenIssuer issuer = new TokenIssuer("customers",
-                Files.readString(folder.resolve("data/documents/tenant.key")));
+        TokenIssuer issuer = issuer(folder);
         List<Integer> statuses = new ArrayList<>();
         for (String login : List.of(claims.object("thalweg").string("session"), "another")) {
             String token = LoginTokens.sign(issuer, "customer-1", claims.object("user"), Scopes.ALL,
@@ -333,10 +288,152 @@ class ReleasedCustomersIT {
         assertThat(statuses).containsExactly(403, 200);
     }
 
-    /* As htmx does with the copy of a page that it has kept in the storage of the tab. */
-    private static void restoreCopy(Page page, String address, Path copy, Path storage) throws IOException {
+    @Test
+    void continuesPackedAndFullTabsAndServesAPageOfTheLastReleaseBesideANewOne(@TempDir Path folder) throws Exception {
+        Path stored = ReleasedSample.DATA.resolve("399b4e500/browser");
+        try (ChildProcess sample = start("399b4e500", folder)) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address);
+            continuePackedTab(ada, address, stored);
+            continueFullTab(ada, address, stored);
+
+            Page bob = browser.blank(new Browser.NewContextOptions());
+            openWithReleasedScripts(bob, address, folder);
+            editTogether(ada, bob);
+            readSchemaAsJsonAndTranslateReasons(bob);
+            bob.navigate("about:blank");
+
+            rememberSuggestingForACard(ada, address, stored, folder);
+        }
+    }
+
+    private static void continuePackedTab(Page ada, String address, Path stored) throws IOException {
+        restoreTab(ada, address, stored.resolve("tab.json"));
+        ada.navigate(address + "customers/1");
+        String notes = "Sound the lock at 6, then 12 buoys. ".repeat(10) + "Ring \"Bob\"";
+        assertThat(ada.locator("textarea[name=notes]")).hasValue(notes);
+        ada.waitForCondition(() -> ada.request().get(ada.url()).text()
+                .contains(">" + notes.replace("\"", "&quot;") + "</textarea>"));
+        assertThat(ada.request().get(ada.url()).text()).contains("value=\"0113 496 0777\"", "value=\"Selby\"");
+
+        assertThat(ada.locator("#status")).containsText("bob has deleted what you were editing.Mina Shah");
+        assertThat(control(ada, "New email")).hasValue("tom@avon.example");
+        assertThat(ada.evaluate("""
+                async () => {
+                    const { container } = document.querySelector("thalweg-document");
+                    const work = await new Promise((resolve) => container.watchReturnedWork(resolve));
+                    return work.flatMap(({ items }) => items).map(({ key, target }) =>
+                        `${key} ${target.part}/${target.path.join("/")} ${target.replaced}`);
+                }""")).isEqualTo(List.of("reasonPlaceDeleted customer/contacts/0/name Mina Patel",
+                "linkInUse customer/contacts/0 undefined"));
+        control(ada, "New email").fill("tom@aire.example");
+        button(ada, "Add").click();
+        assertThat(control(ada, "Name")).hasValue("Tom Reed");
+        button(ada, "Dismiss").click();
+        awaitSaved(ada);
+    }
+
+    private static void continueFullTab(Page ada, String address, Path stored) throws IOException {
+        restoreTab(ada, address, stored.resolve("full-tab.json"));
+        ada.navigate(address + "customers/2");
+        assertThat(ada.locator("#status")).containsText("the last changes before the reload are lost");
+        button(ada, "Dismiss").click();
+        awaitSaved(ada);
+        assertThat(ada.request().get(ada.url()).text()).contains("value=\"Bath\"");
+    }
+
+    private static void openWithReleasedScripts(Page bob, String address, Path folder) throws IOException {
+        List<String> requests = new ArrayList<>();
+        serveReleasedScripts(bob, folder);
+        bob.onRequest(request -> requests.add(request.url()));
+        bob.navigate(address + "customers/2");
+        control(bob, "Username").fill("bob");
+        enter(bob, "Password", PASSWORD);
+        awaitSaved(bob);
+        assertThat(requests).anyMatch(url -> url.contains("/token?") && url.contains("contents=1"))
+                .as("a page that can use these contents does not ask the service")
+                .noneMatch(url -> url.contains("packed=1"));
+    }
+
+    private static void editTogether(Page ada, Page bob) {
+        enter(ada, "Phone", "0117 496 0123");
+        enter(bob, "City", "Frome");
+        Locator text = ada.locator("#description [role=textbox]");
+        Locator releasedText = bob.locator("#description [role=textbox]");
+        text.pressSequentially("Builds");
+        assertThat(releasedText).containsText("Builds");
+        assertThat(releasedText.locator(".thalweg-caret")).hasCount(1);
+        releasedText.press("Control+End");
+        releasedText.pressSequentially(" boats");
+        assertThat(text).containsText("Builds boats");
+        assertThat(text.locator(".thalweg-caret")).hasCount(1);
+        assertThat(control(ada, "City")).hasValue("Frome");
+        assertThat(control(bob, "Phone")).hasValue("0117 496 0123");
+
+        // Bob's value arrives after Ada's, which he has not seen, so he is asked.
+        bob.evaluate("document.querySelector('thalweg-document').container.disconnect()");
+        enter(bob, "Credit limit", "6000");
+        enter(ada, "Credit limit", "7000");
+        awaitSaved(ada);
+        bob.evaluate("document.querySelector('thalweg-document').container.connect()");
+        button(bob, "Save my value").click();
+        awaitSaved(bob);
+        assertThat(control(ada, "Credit limit")).hasValue(Pattern.compile("^6000"));
+        assertThat(ada.request().get(ada.url()).text()).contains("value=\"Frome\"", "value=\"0117 496 0123\"",
+                "value=\"6000.00\"", "Builds boats</p>");
+    }
+
+    private static void readSchemaAsJsonAndTranslateReasons(Page bob) {
+        // That is what setBackend leaves for all copies of the modules.
+        changeBeforeBinding(bob, """
+                document.documentElement.lang = "de";
+                globalThis[Symbol.for("thalweg.givenBackend")] =
+                    { url: `${origin}/thalweg`, fetch: (url, init) => fetch(url, init) };""");
+        bob.waitForRequest(Pattern.compile("/schema\\?.*format=json"), bob::reload);
+        assertThat(bob.locator("#status")).hasText("Gespeichert");
+        assertThat(control(bob, "City")).hasValue("Frome");
+        control(bob, "New name").fill("Jo Lee");
+        control(bob, "New email").fill("lee@avon.example");
+        button(bob, "Add").click();
+        assertThat(control(bob, "Email")).hasCount(2);
+        Locator email = control(bob, "Email").last();
+        email.fill("tom@avon.example");
+        email.press("Enter");
+        assertThat(email).hasAccessibleDescription("Dieser Wert wird bereits verwendet.");
+        email.fill("jo@avon.example");
+        email.press("Enter");
+        assertThat(bob.locator("#status")).hasText("Gespeichert");
+    }
+
+    /* The sample has no text behind a handle, so another page shows one from a document without a link. */
+    private static void rememberSuggestingForACard(Page ada, String address, Path stored, Path folder)
+            throws IOException {
+        restoreTab(ada, address, stored.resolve("suggesting.json"));
+        ada.navigate(address + "card.html#"
+                + issuer(folder).sign("cards", JsonObject.builder().put("id", "ada").put("name", "ada").build(),
+                        Scopes.ALL));
+        assertThat(ada.locator(".thalweg-suggesting input")).isChecked();
+        ada.getByText("Varnish the oars").click();
+        ada.keyboard().press("End");
+        ada.keyboard().type(" twice");
+        assertThat(ada.locator(".thalweg-insertion")).hasText(" twice");
+        ada.onDialog(Dialog::accept);
+        ada.navigate("about:blank");
+    }
+
+    private static TokenIssuer issuer(Path folder) throws IOException {
+        return new TokenIssuer("customers", Files.readString(folder.resolve("data/documents/tenant.key")));
+    }
+
+    /* The list of customers opens no document, so it leaves the records alone. */
+    private static void restoreTab(Page page, String address, Path storage) throws IOException {
         page.navigate(address);
         page.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))", Files.readString(storage));
+    }
+
+    /* As htmx does with the copy of a page that it has kept in the storage of the tab. */
+    private static void restoreCopy(Page page, String address, Path copy, Path storage) throws IOException {
+        restoreTab(page, address, storage);
         page.evaluate("copy => sessionStorage.setItem('copy', copy)", Files.readString(copy));
         page.navigate(address + "customers/1");
     }
@@ -368,8 +465,9 @@ class ReleasedCustomersIT {
 
     private static List<String> arguments(Path data) {
         return List.of("org.example.customers.CustomersApplication", "--customers.data=" + data,
-                "--customers.password=" + PASSWORD,
-                "--server.port=0");
+                "--customers.password=" + PASSWORD, "--server.port=0",
+                "--spring.web.resources.static-locations=classpath:/static/,"
+                        + ReleasedSample.DATA.resolveSibling("pages").toUri());
     }
 
     private Page logIn(String address) {
