@@ -91,6 +91,7 @@ const sidebar = [
       page("One schema for Java and TypeScript", "typescript-schema"),
       page("Release a new version", "schema-changes"),
       page("Test without a server", "testing"),
+      page("Test two clients with Playwright", "playwright"),
     ], true),
     section("Without Spring", [
       page("Embed the service", "in-process"),

@@ -1,0 +1,72 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>org.example</groupId>
+    <artifactId>survey</artifactId>
+    <version>1</version>
+  </parent>
+  <artifactId>survey-page</artifactId>
+
+  <properties>
+    <site>${project.build.directory}/site</site>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.example</groupId>
+      <artifactId>survey-model</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-teavm</artifactId>
+      <version>${thalweg.version}</version>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/site</directory>
+        <targetPath>${site}</targetPath>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <groupId>org.teavm</groupId>
+        <artifactId>teavm-maven-plugin</artifactId>
+        <version>0.16.0</version>
+        <configuration>
+          <mainClass>org.example.survey.page.SurveyPage</mainClass>
+          <targetDirectory>${site}</targetDirectory>
+          <optimizationLevel>ADVANCED</optimizationLevel>
+          <sourceMapsGenerated>true</sourceMapsGenerated>
+        </configuration>
+        <executions>
+          <execution>
+            <id>js</id>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <jsModuleType>ES2015</jsModuleType>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Only wasm.html needs this. -->
+            <id>wasm</id>
+            <goals>
+              <goal>compile</goal>
+              <goal>copy-webassembly-gc-runtime</goal>
+            </goals>
+            <configuration>
+              <targetType>WEBASSEMBLY_GC</targetType>
+              <modular>true</modular>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
