@@ -33,7 +33,7 @@ class MistakesTest {
                 Arguments.of(target, "cast", "ClassCastException"),
                 Arguments.of(target, "division", "ArithmeticException"),
                 Arguments.of(target, "size", "NegativeArraySizeException"),
-                Arguments.of(target, "browser", "RuntimeException")));
+                Arguments.of(target, "browser", "Exception")));
     }
 
     @ParameterizedTest

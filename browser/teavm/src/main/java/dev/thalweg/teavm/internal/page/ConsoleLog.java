@@ -21,6 +21,8 @@ public final class ConsoleLog implements System.Logger {
     public static void reportUncaught() {
         if (!reportsUncaught) {
             reportsUncaught = true;
+            // TeaVM wraps the browser's errors in this class, but leaves out its name unless the program asks for that.
+            String _ = RuntimeException.class.getName();
             onError(error -> {
                 Throwable thrown = JSExceptions.getJavaException(error);
                 if (thrown != null) {
