@@ -1,5 +1,6 @@
 package dev.thalweg.teavm;
 
+import dev.thalweg.testkit.process.ProcessCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,6 +61,9 @@ class SupportedCallsTest {
             main.append("calls" + i + "();\n");
         }
         assertThat(String.join("\n", errors(source.append(main).append("}}").toString()))).isEmpty();
+        // TeaVM's minifier can turn the script of a native method into a syntax error.
+        Path script = Files.move(folder.resolve("page.js"), folder.resolve("page.mjs"));
+        assertThat(ProcessCommand.of("node", "--check", script.toString()).run()).isEmpty();
     }
 
     @Test

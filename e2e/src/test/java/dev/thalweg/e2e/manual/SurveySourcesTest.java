@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The sources of {@code samples/survey}, which {@code tools/scripts/test-survey} builds and runs. */
 class SurveySourcesTest {
-    private static final Pattern LISTING = Pattern.compile("(?ms)^```\\w+\n(.*?)^```");
+    private static final Pattern LISTING = Pattern.compile("(?ms)^```\\w[^\n]*\n(.*?)^```");
     private static final Pattern IMPORT = Pattern.compile("(?m)^import (dev\\.thalweg[a-z.]*)\\.(.*);");
 
     @Test
