@@ -13,8 +13,9 @@ import java.util.stream.Stream;
  *
  * <pre>java -cp CLASS_PATH dev.thalweg.teavm.Watch MAIN_CLASS OUTPUT_FOLDER SOURCE_FOLDER...</pre>
  *
- * <p>It writes {@code classes.js}, its source map and the loader {@code thalweg-page.js}. The program keeps its Java names and is
- * not optimized, so publish only what the {@code teavm-maven-plugin} builds. After an error, the last program stays.
+ * <p>It writes {@code classes.js}, its source map and the loader {@code thalweg-page.js}, and deletes {@code classes.wasm}.
+ * The program keeps its Java names and is not optimized, so publish only what the {@code teavm-maven-plugin} builds. After an
+ * error, the last program stays.
  */
 public final class Watch {
     private static final Duration POLL = Duration.ofMillis(200);
@@ -35,6 +36,7 @@ public final class Watch {
         Path output = Path.of(arguments[1]);
         Sources sources = new Sources(Stream.of(arguments).skip(2).map(Path::of).toList());
         PageCompiler page = new PageCompiler(arguments[0], sources.folders(), output);
+        IO.println("Watching " + sources.folders() + ". The first build takes longer than the later ones.");
         while (true) {
             if (sources.changed()) {
                 long started = System.nanoTime();

@@ -1,5 +1,7 @@
 package dev.thalweg.teavm;
 
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,19 +43,23 @@ class WatchTest {
     void rebuildsAfterEachChange(@TempDir Path sources) throws Exception {
         Path source = Files.writeString(sources.resolve("Shop.java"), PAGE.formatted("String article", "\"Sand\""));
         Path output = TestPages.FOLDER.resolve("watched");
+        Files.writeString(Files.createDirectories(output).resolve("classes.wasm"), "an earlier build");
         Path log = sources.resolve("log.txt");
         Process watch = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin/java").toString(),
                 "-XX:TieredStopAtLevel=1", "-cp", String.join(File.pathSeparator, TestPages.CLASS_PATH),
                 Watch.class.getName(), "Shop", output.toString(), sources.toString()).redirectErrorStream(true)
                 .redirectOutput(log.toFile()).start();
         try (Site site = new Site(); BrowserContext device = site.device()) {
-            Supplier<Site.Tab> load = () -> site.open(device, "watched/thalweg-page.js", "classes", "js",
+            Supplier<Site.Tab> load = () -> site.open(device, "watched/thalweg-page.js", "classes", "wasm",
                     site.service.address());
             assertThat(result(log, 1)).startsWith("Built");
+            // Browsers keep an old file for a while without asking.
+            Files.setLastModifiedTime(output.resolve("classes.js"), FileTime.from(Instant.now().minusSeconds(86_400)));
             Site.Tab first = load.get();
             assertThat(first.line("has")).isEqualTo("has {\"article\":\"Sand\"}");
             first.page().waitForCondition(() -> first.lines().getLast().contains("Uncaught"));
-            assertThat(first.lines().getLast()).contains("IllegalStateException: out of stock", "Shop_checkStock");
+            assertThat(first.lines().getLast()).contains("IllegalStateException: out of stock", "Shop_checkStock",
+                    "Shop_main");
             assertThat(output.resolve("classes.js.map")).content().contains("Shop.java");
             assertThat(output.resolve("src/Shop.java")).hasSameTextualContentAs(source);
 

@@ -42,6 +42,8 @@ import org.teavm.vm.TeaVMOptimizationLevel;
 /** Runs TeaVM again and again, and keeps what it has parsed and translated of the libraries in memory. */
 public final class PageCompiler {
     public static final String FILE = "classes.js";
+    /* The constructors of an exception fill the ten frames that browsers keep by default. */
+    private static final String ENDING = "\nError.stackTraceLimit = 100;\n//# sourceMappingURL=" + FILE + ".map\n";
 
     private final String mainClass;
     private final List<Path> sources;
@@ -113,9 +115,10 @@ public final class PageCompiler {
         classes.commit();
         write(FILE + ".map", sourceMap(lines.getDebugInformation()));
         for (String name : built.getNames()) {
-            String ending = name.equals(FILE) ? "\n//# sourceMappingURL=" + FILE + ".map\n" : "";
-            write(name, new String(built.getContent(name), UTF_8) + ending);
+            write(name, new String(built.getContent(name), UTF_8) + (name.equals(FILE) ? ENDING : ""));
         }
+        // The loader would prefer it to the new program.
+        Files.deleteIfExists(output.resolve("classes.wasm"));
         return true;
     }
 

@@ -6,17 +6,28 @@
     if (target !== "js" && target !== "wasm") throw new Error(`data-target must be js or wasm, was ${target}`);
     const file = new URL(program, script.src).href;
 
+    // A web server for development may send no rules for caches, and a reload would then run the previous build.
+    const lookUp = async (url = "") => {
+        const head = ["localhost", "127.0.0.1", "[::1]"].includes(location.hostname)
+            ? await fetch(url, { method: "HEAD", cache: "no-store" }).catch(() => undefined)
+            : undefined;
+        const time = head?.headers.has("Cache-Control") ? undefined : head?.headers.get("Last-Modified");
+        return { url: time ? `${url}?${Date.parse(time)}` : url, missing: head?.status === 404 };
+    };
+
     const load = async () => {
-        if (target === "wasm" && "WebAssembly" in globalThis) {
+        const wasm = target === "wasm" && "WebAssembly" in globalThis ? await lookUp(`${file}.wasm`) : undefined;
+        // Watch deletes that file, because it builds only JavaScript.
+        if (wasm && !wasm.missing) {
             try {
                 const runtime = await import(`${file}.wasm-runtime.js`);
-                return (await runtime.load(`${file}.wasm`)).exports;
+                return (await runtime.load(wasm.url)).exports;
             } catch (error) {
                 // The browser is too old for this WebAssembly, or the page's security policy forbids it.
                 if (!(error instanceof WebAssembly.CompileError)) throw error;
             }
         }
-        return import(`${file}.js`);
+        return import((await lookUp(`${file}.js`)).url);
     };
 
     const parsed = new Promise((resolve) => {
