@@ -1,5 +1,6 @@
 package dev.thalweg.teavm;
 
+import dev.thalweg.testkit.browser.Browsers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
@@ -27,7 +28,7 @@ class BulkBenchmark {
         TestPages.compile(Bulk.class, "wasm");
         StringBuilder table = new StringBuilder(
                 "| warm ms | npm package | Java as JavaScript | Java as WebAssembly |\n");
-        try (Site site = new Site()) {
+        try (Site site = new Site(Browsers.launch())) {
             for (String structure : List.of("map", "string", "tree")) {
                 for (int count : new int[] {2_000, 20_000}) {
                     table.append("| %s, %,d changes | %.1f | %.1f | %.1f |\n".formatted(structure, count,

@@ -25,7 +25,7 @@ import org.example.pages.Mistakes;
 final class Site implements AutoCloseable {
     final EmbeddedService service;
     private final HttpServer files;
-    private final Browsers browsers = Browsers.launchForTests();
+    private final Browsers browsers;
 
     /** A page, and the lines of its console. */
     record Tab(Page page, List<String> lines) {
@@ -41,6 +41,11 @@ final class Site implements AutoCloseable {
     }
 
     Site(EditRule<?>... rules) throws IOException, ServerException {
+        this(Browsers.launchForTests(), rules);
+    }
+
+    Site(Browsers browsers, EditRule<?>... rules) throws IOException, ServerException {
+        this.browsers = browsers;
         var builder = EmbeddedService.builder().inMemory().tenant("tinylicious", Mistakes.KEY).port(0);
         List.of(rules).forEach(builder::rule);
         service = builder.start();
