@@ -1,9 +1,9 @@
 package dev.thalweg.teavm;
 
-import dev.thalweg.testkit.browser.Browsers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
+import dev.thalweg.testkit.browser.Browsers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;

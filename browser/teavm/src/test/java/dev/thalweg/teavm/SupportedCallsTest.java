@@ -1,6 +1,5 @@
 package dev.thalweg.teavm;
 
-import dev.thalweg.testkit.process.ProcessCommand;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.teavm.internal.compiler.JvmOnly;
+import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
