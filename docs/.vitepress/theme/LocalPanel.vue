@@ -9,7 +9,8 @@ import { useSeen } from "./demo.js";
  */
 const props = defineProps({ sheet: String, element: String, title: { type: String, required: true } });
 const page = props.element ? `/example.html?element=${props.element}`
-  : ["document", "java"].includes(props.sheet) ? `/${props.sheet}.html` : `/panel.html?sheet=${props.sheet}`;
+  : props.sheet === "java" ? "/java-panel.html"
+  : props.sheet === "document" ? "/document.html" : `/panel.html?sheet=${props.sheet}`;
 
 const place = ref();
 const seen = useSeen(place);
