@@ -4,7 +4,6 @@ import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
-import dev.thalweg.container.internal.device.TabWork;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.map.SharedMap;
@@ -158,7 +157,7 @@ class UnknownTypesTest {
 
     @ParameterizedTest
     @FieldSource("EDITS")
-    void storedWorkIsSentOrWaitsForAProgramThatCanSendIt(MarkedEdit edit) {
+    void storedWorkIsSentOrReturned(MarkedEdit edit) {
         first.link.cut();
         edit.make().accept(bob, "α");
         first.store();
@@ -170,15 +169,14 @@ class UnknownTypesTest {
         rig.service.advance(60_000);
         small.kill();
         assertThat(map(atService()).has("small")).isTrue();
-        assertThat(unsent).isEmpty();
 
         List<UnsentEdit> returned = open(ALL, MarkedEdit.SCHEMA).receive();
-        assertThat(edit.count().applyAsInt(atService(), "α") + returned.size()).isOne();
-        assertThat(returned).hasSize(edit.hasResult() ? 1 : 0);
+        int saved = edit.count().applyAsInt(atService(), "α");
+        assertThat(saved).isEqualTo(unsent.isEmpty() && returned.isEmpty() ? 1 : 0);
     }
 
     @Test
-    void storedWorkThatCannotBeSentIsNotMergedWithOther() {
+    void anEditThatCannotBeSentHoldsNoOtherOneBack() {
         List<Program> tabs = List.of(first, device.open(true), device.open(true));
         for (int i = 0; i < tabs.size(); i++) {
             Program tab = tabs.get(i);
@@ -192,26 +190,8 @@ class UnknownTypesTest {
         tabs.forEach(Program::kill);
 
         Program small = open(MAPS, SMALL);
-        assertThat(map(atService()).keys()).containsExactlyInAnyOrder("tab 0", "tab 2");
-        small.kill();
-        open(ALL, MarkedEdit.SCHEMA);
-        assertThat(map(atService()).keys()).hasSize(3);
-        assertThat(get(atService(), SharedString.TYPE).getText()).isEqualTo("typed");
-    }
-
-    @Test
-    void theWorkOfATabIsLeftToAProgramThatCanSendIt() {
-        Tab tab = new Tab(rig, MarkedEdit.SCHEMA).open();
-        tab.link.cut();
-        get(tab.container(), SharedString.TYPE).insertText(0, "typed");
-        tab.leave();
-
-        RecordedOutcome<Container> opened = new RecordedOutcome<>();
-        TabWork.restore(small(ContainerServices.WRITER).container, tab.records, false, opened);
-        rig.service.advance(1_000);
-        assertThat(opened.requireFailure().message()).contains("unsent edits", "mergeTree");
-
-        tab.open();
-        assertThat(get(atService(), SharedString.TYPE).getText()).isEqualTo("typed");
+        List<UnsentEdit> unsent = small.receive();
+        assertThat(map(atService()).keys()).containsExactlyInAnyOrder("tab 0", "tab 1", "tab 2");
+        assertThat(unsent).singleElement().satisfies(edit -> assertThat(edit.operation().toJson()).contains("typed"));
     }
 }

@@ -3,7 +3,6 @@ package dev.thalweg.container.internal;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.container.internal.edits.Channel;
 import dev.thalweg.container.internal.edits.Outbox;
 import dev.thalweg.container.internal.edits.PendingBatch;
 import dev.thalweg.container.internal.edits.PendingOp;
@@ -40,7 +39,6 @@ public final class Replay {
     private final ContainerSchema schema;
     private final StoredCopy copy;
     private StoredBatches current;
-    private @Nullable Channel unknown;
 
     /**
      * Applies the messages and batches of a copy. If its batches no longer describe the container afterwards, they are
@@ -59,7 +57,6 @@ public final class Replay {
         for (StoredBatch batch : copy.batches) {
             rebuilt |= advance(batch.at);
             current.restore(batch);
-            unknown = unknown == null ? current.unknown : unknown;
         }
         if (!copy.rejected.isEmpty()) {
             current.container.withdrawals.repeat(copy.rejected);
@@ -79,22 +76,7 @@ public final class Replay {
         return current;
     }
 
-    /**
-     * Closes the container if only a program with more data structures can send the batches. The copy must then be left as it
-     * is stored, because this program would return their edits.
-     *
-     * @return why it has closed the container, or null
-     */
-    public @Nullable String closeIfUnknown() {
-        if (unknown == null) {
-            return null;
-        }
-        current.container.dispose();
-        return "unsent edits of a channel of type " + unknown.attributes().type() + ", which this program lacks"
-                + unknown.whyUnreadable();
-    }
-
-    /** Returns whether an operation could not be applied. */
+    /** Returns whether an operation could not be applied, for example because this program lacks its data structure. */
     public boolean withholds() {
         return !current.withheldPaths.isEmpty();
     }
@@ -102,15 +84,9 @@ public final class Replay {
     /**
      * Adds the pending edits of another client, whose copy ends with the same message. Its batches are rebased as if
      * the service had sequenced those of this copy, and keep their ids.
-     *
-     * @return like {@link #closeIfUnknown} for the other copy. Unless that is null, nothing was added
      */
-    public @Nullable String merge(StoredCopy other) throws ProtocolException {
+    public void merge(StoredCopy other) throws ProtocolException {
         Replay theirs = new Replay(services, documentId, schema, other);
-        String refusal = theirs.closeIfUnknown();
-        if (refusal != null) {
-            return refusal;
-        }
         int end = copy.end();
         rebase();
         theirs.receive(current.container);
@@ -126,7 +102,6 @@ public final class Replay {
             }
         });
         copy.addUnsent(other.unsent);
-        return null;
     }
 
     /** Returns a closed container with the state of a replay. Without one, the current container is all there is. */

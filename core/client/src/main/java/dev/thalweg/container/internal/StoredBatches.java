@@ -55,9 +55,6 @@ public final class StoredBatches implements PendingOp.Owner {
     public List<MessageDecoder.Envelope> conflictingEnvelopes = List.of();
     /** The paths of the channels that lack a restored operation on which later ones depend. */
     public final Set<String> withheldPaths = new HashSet<>();
-    /** One of these channels whose data structure this program lacks, or null. */
-    @Nullable
-    Channel unknown;
 
     private final Submissions submissions;
     private final ArrayDeque<PendingBatch> pending;
@@ -168,8 +165,6 @@ public final class StoredBatches implements PendingOp.Owner {
         if (withheld || path.isEmpty() || !StashedEdits.apply(container, operation, envelope, path)) {
             if (operation.kind == StoredOperation.DEPENDENT) {
                 withheldPaths.add(path);
-                Channel channel = container.stores.resolve(path);
-                unknown = channel != null && channel.isUnknown() ? channel : unknown;
             }
             submit(operation.withoutState());
         }

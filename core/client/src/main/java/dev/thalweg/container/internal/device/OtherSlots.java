@@ -40,10 +40,6 @@ final class OtherSlots {
                 takeOver(other, other.copy);
                 return;
             }
-            if (replay.closeIfUnknown() != null) {
-                other.release();
-                return;
-            }
             StoredBatches restored = replay.result();
             StoredContainer sender = new StoredContainer(opening, other, new ArrayList<>(), other.copy,
                     restored.container, restored);

@@ -236,10 +236,7 @@ final class StoredOpening {
                 slot.release();
             } else if (replay == null) {
                 replay = replay(copy);
-                if (replay != null && replay.closeIfUnknown() != null) {
-                    replay = null;
-                    slot.release();
-                } else if (replay != null) {
+                if (replay != null) {
                     taken.add(slot);
                 }
             } else if (merge(replay, taken.get(0).copy, copy)) {
@@ -352,9 +349,7 @@ final class StoredOpening {
         StoredCopy before = other.atLastEdit();
         List<@Nullable String> leftOut = other.leftOut();
         try {
-            if (replay.merge(other) != null) {
-                return false;
-            }
+            replay.merge(other);
             other.kept.forEach(copy::keep);
             copy.addReturnedOf(other);
             if (other.leavesOutMoreThan(leftOut)) {

@@ -196,7 +196,6 @@ final class TabRestore {
             // After a backup was restored, the same sequence numbers belong to other messages.
             boolean sendable = (last == null || time == 0 || last.timestamp() == time) && complete(copy);
             List<StoredBatch> batches = copy.batches;
-            String unknown = null;
             try {
                 if (sendable) {
                     copy.listening = true;
@@ -204,20 +203,18 @@ final class TabRestore {
                             Outbox.part(history.messages, copy.messages.size(), history.messages.size()));
                     if (replay == null) {
                         replay = new Replay(loaded.services, loaded.documentId(), loaded.state.schema, copy);
-                        unknown = replay.closeIfUnknown();
                         first = copy;
                     } else {
-                        unknown = replay.merge(copy);
+                        replay.merge(copy);
                         returned.addAll(copy.returned);
                     }
                 }
             } catch (ProtocolException e) {
                 sendable = false;
             }
-            if (unknown != null || unattended && (!sendable || replay == null || replay.withholds())) {
+            if (unattended && (!sendable || replay == null || replay.withholds())) {
                 loaded.dispose();
-                outcome.failed(Failure.permanent(0,
-                        unknown == null ? TabWork.NOT_RESTORED : "this tab has " + unknown));
+                outcome.failed(Failure.permanent(0, TabWork.NOT_RESTORED));
                 return;
             } else if (!sendable) {
                 returned.add(giveUp(batches, copy.rejected, loaded));

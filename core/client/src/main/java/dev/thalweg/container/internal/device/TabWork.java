@@ -74,8 +74,7 @@ public final class TabWork extends BatchStore {
      *
      * @param loaded     has just been loaded from the service. It is closed if another container takes its place
      * @param unattended whether it fails instead of returning such edits, which the application's own opening may be able to send
-     * @param outcome    receives a container that has caught up with the service; also fails if that does not fit its
-     *                   schema, or if only a program with more data structures can send the edits
+     * @param outcome    receives a container that has caught up with the service; also fails if that does not fit its schema
      */
     public static void restore(Container loaded, List<JsonObject> records, boolean unattended,
             Outcome<Container> outcome) {
