@@ -191,7 +191,7 @@ public final class Leaves {
         }), TreeSchema.STRING);
     }
 
-    /* A short text such as 1e999999999 has a billion digits as soon as somebody adds to it. */
+    /* A short text such as 1e999999999 has a billion digits as soon as a program adds to it. */
     public static Leaf<BigDecimal> ofBigDecimal() {
         UnaryOperator<BigDecimal> checked = value -> {
             long scale = value.scale();
